@@ -1,15 +1,20 @@
-/** Finds the messages whose order with another can matter. */
+/**
+ * Finds the events that can race: two events conflict if they share a key, such as a file or a table, and one writes.
+ */
 
 import { partitionPoint } from '#common/binary-search';
 import type { Event } from './event.ts';
 import { shareKey } from './keys.ts';
 
-/** Of the messages about one key, this many on each side of one are looked at. */
+/** A message's neighbors are limited to the 40 earlier and about 40 later messages with the same key. */
 const REACH = 40;
 const MAX_KEYS = 16;
 const MAX_DEPTH = 12;
 
-/** Whether two events of one run touch the same thing. The names decide unless the places of both are known. */
+/**
+ * Whether two events of one run touch the same thing. Their places decide if both have some, and otherwise their keys.
+ * A place is a key together with its folder or database.
+ */
 export function sharesKey(a: Event, b: Event): boolean {
   const [these, those] = [a.meaning.places, b.meaning.places];
   return these && those ? shareKey(these, those) : shareKey(a.meaning.keys, b.meaning.keys);
@@ -20,7 +25,7 @@ export function conflict(a: Event, b: Event): boolean {
   return (a.meaning.access === 'write' || b.meaning.access === 'write') && sharesKey(a, b);
 }
 
-/** Returns a function that gives the messages near one that share a key with it, in their order. */
+/** Returns a function that gives an event's neighbors: the nearby messages that share a key with it, in order. */
 export function neighborsIn(messages: readonly Event[]): (event: Event) => Event[] {
   const placed = messages.filter(({ meaning }) => meaning.places);
   const unplaced = messages.filter(({ meaning }) => !meaning.places);

@@ -5,10 +5,13 @@ import type { Event } from './event.ts';
 import type { Watcher } from './journal.ts';
 import type { EventKind } from './kinds.ts';
 
-/** Each kind, each test of a suite, and what replicas tell each other are counted apart, so that a chatty one crowds nothing else out. */
+/**
+ * A run keeps up to 20,000 events of each kind for each test. Traffic between replicas is counted separately too, so
+ * that one busy source cannot crowd out the others.
+ */
 export const MAX_EVENTS = 20_000;
 const MAX_CHARS = 16 * MIB;
-/** All tests of a suite together get this many times the room of one. */
+/** All tests of a suite together get twice the room of one test: 40,000 events of each kind. */
 const ROOMS_OF_SUITE = 2;
 
 interface Room {
@@ -18,7 +21,7 @@ interface Room {
 
 export class EventList implements Watcher {
   readonly events: Event[] = [];
-  /** The kinds of which some were left out. */
+  /** The kinds of which some events were left out. */
   readonly overflowed = new Set<EventKind>();
   readonly #rooms = new Map<string, Room>();
 

@@ -1,4 +1,7 @@
-/** One step of an actor, such as a message, a call on a file or a line of output, or the reply to one. */
+/**
+ * Defines the event, the unit that recordings list and that faults act on. An event is one step of an actor (a
+ * connection or a thread), such as a message, a file operation or a line of output, or the reply to such a step.
+ */
 
 import type { Selector } from '#common/fault';
 import { nowMs } from '../clock.ts';
@@ -16,28 +19,28 @@ export type Wait = 'blocking' | 'optional' | 'presumed';
 
 /** A connection or a thread, whose steps have an order. A reply has the actor of its request. */
 export interface Actor {
-  /** The process that has the thread, or that opened the connection. */
+  /** The process that owns the thread, or that opened the connection. */
   readonly process: string;
-  /** No other actor of the system has it. `wire.log` has it after `#`. */
+  /** Unique within the system. `wire.log` shows the number after `#`. */
   readonly number: number;
-  /** Also the one that uses a connection, if that is known. */
+  /** The thread. For a connection, the thread that uses the connection, if that is known. */
   readonly thread?: number | undefined;
 }
 
-/** What its source knows of an event. */
+/** What a source, such as a tap or a preload, knows of an event. */
 export interface EventFacts {
   readonly kind: EventKind;
   readonly actor: Actor;
-  /** Set for a call during which its thread goes on. It takes the place of the actor's number, which a reply shares. */
+  /** The number of an asynchronous call, which replaces the actor's number. The call's reply has the same number. */
   readonly call?: number | undefined;
   readonly from: string;
-  /** The receiver, or what it acts on: `files`, a database or a program. */
+  /** The receiver, or what the event acts on: `files`, a database or a program. */
   readonly to?: string | undefined;
   /** Whether its sender is the end that accepted the connection. */
   readonly isFromServer?: boolean | undefined;
   /** Whether both ends are replicas of a cluster. */
   readonly isBetweenReplicas?: boolean | undefined;
-  /** Not masked yet. */
+  /** The event's text, before secrets are masked. */
   readonly words: string;
   /** Set for a request that awaits a reply: what it asks for, such as `HSET` or `PUT /tasks/lint`. */
   readonly operation?: string | undefined;
@@ -48,35 +51,42 @@ export interface EventFacts {
   /** `canceled` is for the note that the asker stopped waiting, as it may. */
   readonly outcome?: 'failed' | 'rejected' | 'canceled' | undefined;
   readonly decode?: Decode | undefined;
-  /** The line of source code that caused it, such as `agent.mjs:14`. It is a library's if the project has none. */
+  /** The source line that caused the event, such as `agent.mjs:14`. A library's line, if no project line was found. */
   readonly site?: string | undefined;
   /** The lines of the libraries between the project's code and the operation, the innermost first. */
   readonly libraries?: readonly string[] | undefined;
   /** The test that was running. */
   readonly test?: { readonly runner: string; readonly name: string } | undefined;
-  /** Set if a preload has reported it, and has not found a line of the project's code. */
+  /** Set if a preload reported the event without finding a line of the project's code. */
   readonly isInLibrary?: boolean | undefined;
-  /** Set if it came while a module was imported. */
+  /** Set if the event came while a module was being imported. */
   readonly isLoading?: boolean | undefined;
-  /** Set if no fault may fire at it: a delay could cost its user a file, or would block the thread of the core. */
+  /**
+   * Set if no fault may fire here: a delay could damage a user's file, or would block the thread of `dsdebug` itself.
+   */
   readonly isUnsafe?: boolean | undefined;
-  /** Set for a step that starts a timer which may be a time-out: how long that runs. */
+  /** For a step that starts a timer which may be a time-out: the timer's duration. */
   readonly timerMs?: number | undefined;
-  /** Set if its source leaves out some rounds of a loop: its number among the steps of its name and line in its process. */
+  /** Set if the source leaves out some rounds of a loop: which round this is, by name and line within the process. */
   readonly nth?: number | undefined;
-  /** Such a source counts the matches of a fault itself, and waits only at the right one. Undefined for a fault that it does not count. */
+  /**
+   * Whether a fault is due at this event, for a source that leaves out rounds and so counts a fault's matches itself.
+   * Returns undefined for a fault that the source does not count.
+   */
   isDueFor?(fault: Selector): boolean | undefined;
-  /** Set for a call that others can see half done. Does that half while the call is held, as `writeFile` empties its file. */
+  /**
+   * Set for a call that others can see half done. Performs that half during a hold, as `writeFile` empties its file.
+   */
   readonly doFirstHalf?: (() => void) | undefined;
 }
 
-/** Masking and decoding wait until they are asked for, since most messages are only forwarded and logged. */
+/** An event's text and meaning. Both are computed on first use, since most messages are only forwarded and logged. */
 class Wording {
   readonly #words: string;
   readonly #decode: Decode;
   readonly #secrets = runSecrets();
   #text: string | undefined;
-  /** That of the known secrets when the text was masked. */
+  /** The version of the known secrets when the text was last masked. */
   #version = 0;
   #meaning: Meaning | undefined;
 
@@ -85,7 +95,7 @@ class Wording {
     this.#decode = decode;
   }
 
-  /** All its words, masked. A value that turns out to be a secret later is masked from then on. */
+  /** The event's words, masked. A value that later turns out to be a secret is masked from then on. */
   get text(): string {
     if (this.#text !== undefined && this.#version === this.#secrets.version) return this.#text;
     const text = this.#text === undefined ? this.#secrets.mask(this.#words) : this.#secrets.hide(this.#text);
@@ -101,7 +111,7 @@ class Wording {
   }
 }
 
-/** It never changes. What a fault did to it is told when it departs. */
+/** An event never changes. What a fault did to it is passed to the journal's watchers when the event departs. */
 export type Event = EventFacts &
   Pick<Wording, 'text' | 'meaning'> & { readonly number: number; readonly timeMs: number };
 
@@ -110,23 +120,25 @@ export function newEvent(number: number, facts: EventFacts, timeMs: number = now
   return Object.freeze(Object.assign(new Wording(facts), facts, { number, timeMs }));
 }
 
-/** Whether it can be held and answers no other: a request, a call, or what a server pushes. */
+/** Whether an event can be held and is not a reply: a request, a call, or a message that a server pushes. */
 export function isUnasked({ kind, request }: Event): boolean {
   return kind.canBeHeld && request === undefined;
 }
 
-/** Whether it moves no data, but acts on what others use too, as a step of a goroutine does. Its order can matter. */
+/**
+ * Whether an event moves no data but acts on something shared, as a goroutine's lock does, so that its order matters.
+ */
 export function isSharedStep({ kind, meaning }: Event): boolean {
   return kind.timing !== undefined && meaning.access !== 'none';
 }
 
-/** Whether a later step is the one that a goroutine takes after the operation of another. */
+/** Whether `later` is the step that follows the operation of `step`, as `after select` follows `select`. */
 export function isEndOf(step: Event, later: Event): boolean {
   const isNamed = later.meaning.head === AFTER + step.meaning.head;
   return isNamed && later.number > step.number && later.site === step.site && isInSeries(step, later);
 }
 
-/** Whether it is not complete until a reply has come. */
+/** Whether an event is incomplete until its reply has come. */
 export function awaitsReply({ operation, wait }: Event): boolean {
   return operation !== undefined && wait !== 'optional';
 }
@@ -141,7 +153,7 @@ export function isInSeries(a: Event, b: Event): boolean {
   return (a.call ?? a.actor.number) === (b.call ?? b.actor.number);
 }
 
-/** Whether they also go the same way, so that the later cannot pass the earlier. */
+/** Whether two events are in series and go the same way, so that the later event cannot pass the earlier. */
 export function isSameDirection(a: Event, b: Event): boolean {
   return isInSeries(a, b) && !a.isFromServer === !b.isFromServer;
 }

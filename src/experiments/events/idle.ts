@@ -3,7 +3,10 @@
 import { awaitsReply, type Event } from './event.ts';
 import { KINDS } from './kinds.ts';
 
-/** In a shorter pause, a client does not learn of a drop before its next request. That is like a cut of this request. */
+/**
+ * A connection is idle after a pause of at least 5 ms. In a pause of 2 ms, the client would not learn of a drop before
+ * its next request, so the drop would be like a cut of that request.
+ */
 const MIN_IDLE_MS = 5;
 
 /** The messages after which, or after whose reply, their connection rests and is then used again. */

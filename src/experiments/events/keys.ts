@@ -5,7 +5,10 @@ export function shareKey(these: readonly string[], those: readonly string[]): bo
   return these.some((a) => those.some((b) => a === b || a.startsWith(`${b}/`) || b.startsWith(`${a}/`)));
 }
 
-/** The place of a key in a database. The database has no slash in it, so that it is no parent of anything. */
+/**
+ * Joins a database and a key into a place. The database's slashes are replaced, so that `shareKey` does not take one
+ * database's path for the parent of another's.
+ */
 export function placeIn(database: string, key: string): string {
   return `${database.replaceAll('/', '\0')}\0${key}`;
 }

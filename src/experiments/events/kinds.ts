@@ -1,22 +1,26 @@
-/** The kinds of event, and what the core may do with each. A source can also bring a kind of its own. */
+/** The kinds of event, and what faults and searches may do with each. A source can also define its own kind. */
 
 export interface EventKind {
-  /** In the plural, as an answer has it. */
+  /** The plural name, as answers show it. */
   readonly name: string;
-  /** Whether its source waits before it happens, so that a fault can delay or cut it. */
+  /** Whether the source waits before such an event happens, so that a fault can delay or cut the event. */
   readonly canBeHeld: boolean;
-  /** Whether `wire.log` has it. */
+  /** Whether `wire.log` lists such events. */
   readonly isLogged: boolean;
-  /** What makes it news: `data` is a new read or a write, and `words` are any new words, whatever their numbers. */
+  /**
+   * When such an event counts as new (`news.ts`): `data` for a new read or a write, `words` for new words apart from
+   * numbers.
+   */
   readonly news: 'data' | 'words' | 'never';
-  /** Whether a search tries faults at it only if its order with another event on the same key can matter. */
+  /** Whether a search tries faults at such an event only if it conflicts with another event on the same key. */
   readonly needsConflict: boolean;
   /**
-   * Set for a kind that moves no data, so that only its time matters. Only a hold acts on it, and `wire.log` has it only if
-   * a fault hit it or waited for it. A hold makes the step itself late, or stalls its thread after it.
+   * Set for a kind that moves no data, so that only its time matters. Only a hold acts on such a step, and `wire.log`
+   * lists the step only if a fault hit it or waited for it. A hold makes the step itself `late`, or can `stall` the
+   * thread after the step.
    */
   readonly timing?: 'late' | 'stall';
-  /** What its actors are called, if not threads. */
+  /** What the actors of this kind are called, if not threads. */
   readonly actors?: 'goroutine';
 }
 
@@ -34,7 +38,7 @@ export const TIMING_KINDS = {
 /** Begins the name of a step that follows its operation. */
 export const AFTER = 'after ';
 
-/** Most of them act on something that other goroutines use too, so their order can matter as well as their time. */
+/** Most steps of a goroutine act on something shared, so their order can matter as well as their time. */
 const OF_GOROUTINE = { ...TIMED, news: 'data', timing: 'late', actors: 'goroutine' } as const;
 
 export const GO_KINDS = {

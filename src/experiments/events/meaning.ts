@@ -1,35 +1,40 @@
-/** What an event does, as its decoder understands it. Nothing but a decoder knows a protocol. */
+/**
+ * Defines an event's meaning: whether it reads or writes, which keys it touches, and which words name it. Only a
+ * protocol's decoder knows the protocol. This file also guesses a meaning for events that have no decoder.
+ */
 
 export interface Meaning {
   /** `none` for what touches no data, such as a handshake, a health check or a line of output. */
   readonly access: 'read' | 'write' | 'none';
-  /** As they are shown and stored. They are the same in every run. */
+  /** What the event touches, such as `seat:7` or a table, as shown and stored. Keys are the same in every run. */
   readonly keys: readonly string[];
   /**
-   * Its keys with the folder or database that has them, if that is known. They tell `TMP/result` in one temporary folder
-   * from `TMP/result` in another, and hold only within one run.
+   * The keys, each with its folder or database, if that is known. Places tell `TMP/result` in one temporary folder from
+   * `TMP/result` in another, and are valid only within one run.
    */
   readonly places?: readonly string[] | undefined;
-  /** The part of its text that names it, usually its operation and key. Empty if no part does. */
+  /** The part of the text that names the event, usually its operation and key. Empty if no part does. */
   readonly head: string;
-  /** The same for events that differ only in their keys and ids. */
+  /** A text that is equal for events that differ only in their keys and ids. */
   readonly form: string;
-  /** Further names by which a fault finds it, as a script has its hash and its comment. */
+  /** Further names by which a fault finds the event, such as a script's hash and its comment. */
   readonly aliases?: readonly string[];
-  /** Set if no decoder knows where its operation and key end, so that a shorter start of its head may do as well. */
+  /**
+   * Set if no decoder knows where the operation and key end, so that a prefix of the head may name the event as well.
+   */
   readonly isGuessed?: boolean;
-  /** Its text without what tells a reader nothing, if it has any such part. */
+  /** Returns the text without the parts that tell a reader nothing. */
   brief?(): string;
 }
 
-/** @param text masked */
+/** @param text the event's text, with secrets masked */
 export type Decode = (text: string) => Meaning;
 
-/** A sequence shows this much of an event's words. */
+/** A sequence of events in an answer shows up to 140 characters of each event. */
 export const BRIEF_CHARS = 140;
 /** Begins each name of a script, which is sent as its source or as its hash. */
 export const SCRIPT = 'script: ';
-/** The keys of a message are near its start. */
+/** Only the first 400 characters are searched, since the keys of a message are near its start. */
 const READ_CHARS = 400;
 const MIN_KEY_CHARS = 3;
 const HEAD_WORDS = 3;
@@ -81,7 +86,7 @@ export function withoutDigits(text: string): string {
   return text.replace(/\d/g, '');
 }
 
-/** For what only keeps a connection going, such as a login or a ping. */
+/** The meaning of a chore: a message that only keeps a connection going, such as a login or a ping. */
 export function meaningOfChore(text: string): Meaning {
   const [head = ''] = text.split(' ', 1);
   return { access: 'none', keys: [], head, form: head };

@@ -21,7 +21,7 @@ export function isKeyNamed(key: string, name: string): boolean {
   return key === name || (key.startsWith(name) && '/:._-'.includes(name.at(-1) ?? ' '));
 }
 
-/** @param others the events of another run */
+/** Returns a namer that uses only names which also occur in another run. @param others the events of that run */
 export function namerFrom(others: readonly Event[]): Namer {
   const uses = tally(
     others.flatMap((event) =>
@@ -39,7 +39,7 @@ export function namerFrom(others: readonly Event[]): Namer {
       TWO_WORDS.test(start) && uses.get(start) === uses.get(longest);
     const name = ((event.meaning.isGuessed && known.find(isEnough)) || longest).trimEnd();
     if (!isVague(name, event))
-      // Between slashes, it would be taken for a regular expression.
+      // A name between slashes would be taken for a regular expression.
       return isRegex(name) ? name.slice(1) : name;
     const [verb = ''] = event.text.split(' ', 1);
     return (
@@ -72,17 +72,23 @@ function keyedNamesOf({ text, meaning }: Event): string[] {
     .map((start) => verb + BEFORE_KEY + start);
 }
 
-/** Whether a decoder has found its operation, and the data that it is about. */
+/** Whether a decoder has found the event's operation, and the data that the event is about. */
 function isDecoded({ access, isGuessed }: Event['meaning']): boolean {
   return access !== 'none' && !isGuessed;
 }
 
-/** The line of the project's own code that caused an event. That of a library changes with its version. */
+/**
+ * The line of the project's own code that caused an event. A library's line is not used, as it changes with the
+ * version.
+ */
 export function ownLineOf({ site, isInLibrary }: Event): string | undefined {
   return isInLibrary ? undefined : site;
 }
 
-/** The first word, and then `PUT /`, `PUT /tasks/` and `PUT /tasks/7`: the starts of its head up to each separator. */
+/**
+ * The candidate names of an event: its first word, and its head up to each separator, as in `PUT /`, `PUT /tasks/` and
+ * `PUT /tasks/7`.
+ */
 function startsOf({ meaning, text }: Event): string[] {
   const parts = meaning.head.slice(0, MAX_NAME_CHARS).split(/(?<=[ /:?=".])/);
   const opaque = parts.findIndex((part) => OPAQUE.test(part));

@@ -1,4 +1,4 @@
-/** Events as a manifest has them. */
+/** Converts events to the records that a recording's manifest stores. */
 
 import { maskSecrets } from '#common/safety/mask-secrets';
 import { quoteLine } from '#common/safety/quote-line';
@@ -8,7 +8,7 @@ import { type Event, isUnasked, repliesIn, routeOf } from './event.ts';
 import { type EventList, lacksSteps } from './event-list.ts';
 import { KINDS } from './kinds.ts';
 
-/** Of a longer message, a manifest has only the start. */
+/** A manifest stores only the first 1,000 characters of a message. */
 export const RECORDED_CHARS = 1_000;
 const MAX_KEYS = 20;
 const MAX_LISTED_CHARS = 100_000;
@@ -37,7 +37,7 @@ export function isLineRecord({ to, access }: MessageRecord): boolean {
 }
 
 /**
- * Each different message that is no reply, as far as there is room. Those between replicas come last.
+ * Lists each distinct message that is not a reply, up to 100,000 characters. Messages between replicas come last.
  * @param hasStep whether a step that moves no data is listed too
  */
 export function listMessages(
@@ -67,7 +67,9 @@ export function listMessages(
   return { messages, ...((room < 0 || lacksSteps(list)) && { more_messages: true }) };
 }
 
-/** SQLite has one code for a statement that is wrong. Its others, such as `SQLITE_BUSY`, are about the data. */
+/**
+ * Whether a reply is an error. For SQLite only `SQLITE_ERROR` counts: codes such as `SQLITE_BUSY` are about the data.
+ */
 function isError(reply: Event | undefined): boolean {
   return (
     reply?.outcome === 'failed' || (reply?.kind === KINDS.statement && reply.words.endsWith('SQLITE_ERROR'))

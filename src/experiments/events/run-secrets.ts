@@ -1,6 +1,7 @@
 /**
- * What the open recordings of this thread have learned about secrets. Decoders add to it, and events and recordings are
- * masked with it. No analysis reads it, and a recording that is opened while no other is open starts without it.
+ * Holds the secrets that the open recordings of this thread have learned. Decoders add secrets, and events and
+ * recordings are masked with them. No analysis reads this state, which is reset when a recording opens while no other
+ * is open.
  */
 
 import { KnownSecrets } from '#common/safety/known-secrets';
@@ -18,7 +19,10 @@ export function runTables(): TableColumns {
   return tables;
 }
 
-/** @returns a function that ends the recording's part. What was learned stays until the next begins, for its answer. */
+/**
+ * Registers an open recording. The learned secrets outlive the recording, so that its answer can still be masked.
+ * @returns a function that unregisters the recording
+ */
 export function beginLearning(recording: object): () => void {
   if (recordings.size === 0) {
     secrets = new KnownSecrets();

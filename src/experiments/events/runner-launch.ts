@@ -4,12 +4,12 @@ export type RunnerName = 'node' | 'vitest' | 'jest' | 'mocha' | 'ava' | 'tap' | 
 
 export interface RunnerLaunch {
   readonly runner: RunnerName;
-  /** The path of its runtime, and the words up to its own arguments. For `node --test` these are all its options. */
+  /** The runtime's path, and the words before the runner's own arguments. For `node --test`, all options of Node.js. */
   readonly program: readonly string[];
   readonly args: readonly string[];
   readonly folder: string;
-  /** Those that it has beyond the command's own, without the preloads. Not masked. */
+  /** The variables that the runner has beyond the command's own, without the preloads. Not masked. */
   readonly variables: Readonly<Record<string, string>>;
-  /** The `node_modules/.bin` from which its tests have started a program. */
+  /** The `node_modules/.bin` from which the runner's tests have started a program. */
   readonly localPrograms?: string;
 }

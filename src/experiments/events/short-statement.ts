@@ -10,12 +10,16 @@ const TABLE_CHARS = 70;
 const COMMENT = /\/\*[^*]{0,500}\*\/ ?/g;
 const VERB = /^(?:SELECT|INSERT|UPDATE|DELETE) /i;
 const TABLE = /^(?:FROM|INSERT|REPLACE|UPDATE|CREATE|ALTER|DROP|TRUNCATE) (?!\()/i;
-/** These too say more than their keyword. */
+/** Clauses that, like a table's clause, keep more than their keyword. */
 const JOIN_OR_LOCK = /^(?:JOIN|FOR) /i;
-/** What says nothing before a clause that is left out. */
+/** An ellipsis or a join type that directly precedes an omitted clause, and so adds nothing. */
 const BEFORE_GAP = /(?:…|\b(?:LEFT|RIGHT|FULL|INNER|CROSS)(?: OUTER)?) (?=… )/gi;
 const CONDITION = /^WHERE /i;
-/** From the mildest: the characters that are kept of a condition and of a clause that names no table, and what is left out. */
+/**
+ * The ways to shorten a statement, mildest first. The first result that fits is used. `condition` is the number of
+ * characters kept of a WHERE clause, `other` is that number for a clause without a table, and `without` names the
+ * clauses that are left out.
+ */
 const STEPS: readonly { condition: number; other: number; without?: 'details' | 'other tables' }[] = [
   { condition: Infinity, other: 30 },
   { condition: Infinity, other: 0 },
@@ -46,7 +50,7 @@ export function shortStatement(text: string): string {
         if (without && !main.includes(i) && (isDetail || (without === 'other tables' && i < where)))
           return '… ';
         if (CONDITION.test(clause)) return cut(clause, condition, '');
-        // The values of its parameters follow a statement.
+        // The end of the last clause is kept, because the values of the parameters follow the statement.
         const end = i === clauses.length - 1 ? clause.slice(-other || clause.length).toWellFormed() : '';
         const kept = isOfTable ? (clause.indexOf(' (') + 1 || Infinity) + 1 : clause.indexOf(' ') + 1;
         return cut(clause, Math.min(Math.max(kept, other), TABLE_CHARS), end);

@@ -1,6 +1,8 @@
 /** Finds where the clauses of a statement of SQL begin, without parsing it. */
 
-/** A string or a quoted name, which may lack its end, a bracket, a separator, or in its group the keyword of a clause. */
+/**
+ * Matches a string or a quoted name (even if unterminated), a bracket, a separator, or a clause's keyword (group 1).
+ */
 const TOKEN =
   /(?<!\w\w)'(?:[^']|(?<=\\)'(?=\w))*'?|\$\$[^$]*\$?\$?|"[^"]*"?|`[^`]*`?|[()[\],;]|(?<![\w.])(SELECT|INSERT|(?<!FOR |DO |KEY |ON )(?:UPDATE|DELETE)|(?<!DISTINCT )FROM|JOIN|TRUNCATE|(?:DROP|LOCK) TABLE|WHERE|SET|VALUES|ON(?: DUPLICATE)?|RETURNING|(?:ORDER|GROUP) BY|HAVING|WINDOW|LIMIT|FOR)\b/gi;
 /** Between parentheses, other keywords count only after one of these. `extract(epoch FROM t)` has no clause. */
@@ -9,7 +11,7 @@ const BEGINS_TABLES = new Set(['FROM', 'JOIN', 'UPDATE', 'TRUNCATE', 'DROP TABLE
 
 export interface Boundary {
   readonly index: number;
-  /** The number of parentheses around it. */
+  /** The number of parentheses around the boundary. */
   readonly depth: number;
   readonly isComma: boolean;
 }

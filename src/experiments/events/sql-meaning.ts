@@ -1,4 +1,7 @@
-/** What statements of SQL read and write. Their keys are their tables, since finding the rows would take a parser. */
+/**
+ * Works out what SQL statements read and write. A statement's keys are its tables, since finding the rows would take a
+ * parser.
+ */
 
 import { distinct } from '#common/collections';
 import { placeIn } from './keys.ts';
@@ -10,8 +13,8 @@ const READ_CHARS = 4_000;
 const MAX_HEAD_CHARS = 100;
 const MAX_REMEMBERED = 50;
 /**
- * The name of a table, with or without its schema and quotes. `FOR UPDATE` and `DO UPDATE` are followed by none, and a
- * function in a list is none.
+ * Matches a table's name, with or without its schema and quotes. The word after `FOR UPDATE` or `DO UPDATE` is not a
+ * table, and neither is a function in a list.
  */
 const TABLE =
   /(?:\b(?:FROM|INTO|JOIN|USING(?= \S{1,130} (?:\w{1,64} ){0,2}WHERE)|COPY|TRUNCATE(?: TABLE)?|TABLE(?: IF(?: NOT)? EXISTS)?|(?<!FOR |DO |KEY |ON )UPDATE(?: OR \w{4,8}| LOW_PRIORITY| IGNORE){0,2}) |, ?(?![\w.]{1,130}\())(?:ONLY )?(?:["`]?([\w-]{1,64})["`]?\.)?["`]?(?!LATERAL\b)([a-z_]\w{0,63})["`]?/gi;
@@ -82,7 +85,10 @@ export function tablesIn(text: string): string[] {
   return Array.from(matchTables(text), ([, , name = '']) => name.toLowerCase());
 }
 
-/** `FROM` and a comma also stand before what is no table, which may be the keyword before the next. */
+/**
+ * Finds the tables. `FROM` and a comma count only at a clause boundary, which rules out `extract(epoch FROM t)`. After
+ * a false match the search resumes one character on, since the matched word may be the keyword before a real table.
+ */
 function* matchTables(code: string): Generator<RegExpExecArray> {
   const boundaries = new Set(boundariesIn(code).map(({ index }) => index));
   for (let at = 0; ;) {

@@ -1,4 +1,7 @@
-/** What statements and replies have shown of the columns of tables, on any connection. A table is known by its name alone. */
+/**
+ * Remembers which columns of which tables hold secrets, so that a value in `INSERT INTO users VALUES (…)` can be
+ * masked. Statements and replies on any connection add to this knowledge. A table is known by its name alone.
+ */
 
 import { LRUCache } from 'lru-cache';
 import type { KnownSecrets } from '#common/safety/known-secrets';
@@ -12,9 +15,9 @@ const ENTRY_CHARS = 50;
 export class TableColumns {
   readonly #secrets: KnownSecrets;
   readonly #withSecret = new LRUCache<string, true>({ max: MAX_TABLES });
-  /** For each column in their order, whether it has the name of a secret. */
+  /** For each table, whether each column, in order, is named like a secret. */
   readonly #orders = new LRUCache<string, readonly boolean[]>({ max: MAX_TABLES });
-  /** The values that were inserted by their places into tables whose columns are not known yet. */
+  /** The values that were inserted by position into tables whose columns are not known yet. */
   readonly #waiting = new Map<string, { column: number; value: string }[]>();
   #waitingChars = 0;
 
@@ -30,7 +33,7 @@ export class TableColumns {
     return this.#orders.get(table);
   }
 
-  /** Notes that some column has the name of a secret. */
+  /** Notes that some column of a table is named like a secret. */
   noteSecret(table: string): void {
     this.#withSecret.set(detach(table), true);
   }
@@ -45,7 +48,7 @@ export class TableColumns {
     this.#waiting.delete(table);
   }
 
-  /** Learns a value if its column is a secret's, now or once the columns are shown. */
+  /** Learns a value as a secret if its column is named like one, now or once the table's columns are known. */
   noteValue(table: string, column: number, value: string): void {
     if (value.length < MIN_VALUE_CHARS) return;
     const order = this.#orders.get(table);

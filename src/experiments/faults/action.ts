@@ -1,10 +1,13 @@
-/** What the file of each action says: its settings, its effect, its words, and where a search tries it. */
+/**
+ * Defines the interface of an action, which is what a fault does: hold, cut, pause, isolate, kill or partition. Each
+ * action has a file that gives its settings, its effect, its wording, and the places at which a search tries it.
+ */
 
 import * as z from 'zod';
 import type { Gate } from '../events/journal.ts';
 import type { Partition } from '../taps/partitions.ts';
 
-/** The settings that several actions have. One with `ms` can last for a time. */
+/** Settings that several actions share. An action with `ms` can last for a time. */
 export const ms = z.number().min(1).max(3_600_000).describe('Duration').optional();
 export const target = z.string({ error: 'must be one name' }).optional();
 
@@ -13,40 +16,40 @@ export interface Target {
   readonly name: string;
   /** A service that the system starts, a server that is only tapped, the command, or a process that the command started. */
   readonly origin: 'service' | 'server' | 'command' | 'child';
-  /** Whether it has a process that a signal would reach. */
+  /** Whether the target has a process that a signal would reach. */
   isReachable(): boolean;
-  /** Stops its processes. @returns a function that continues them */
+  /** Stops the target's processes. @returns a function that continues them */
   suspend(): () => void;
 }
 
 /** What a fault can also do to a service. */
 export interface ServiceTarget extends Target {
-  /** Whether it has done its work and left no process, as a migration does. */
+  /** Whether the service has done its work and left no process, as a migration does. */
   hasFinished(): boolean;
-  /** Holds its tapped traffic, until the result is disposed of. */
+  /** Holds the service's tapped traffic, until the result is disposed of. */
   disconnect(): Disposable;
-  /** Ends its processes at once, and resolves when they are gone. */
+  /** Kills the service's processes, and resolves when they are gone. */
   crash(): Promise<void>;
-  /** Starts it after a crash, and resolves when it is ready or has failed. */
+  /** Restarts the service after a crash, and resolves when the service is ready or has failed. */
   recover(): Promise<void>;
 }
 
-/** An event of a plain run, as far as it decides which faults make sense there. */
+/** The facts about an event of a run without faults that decide which faults a search tries at that event. */
 export interface Place {
   readonly canBeHeld: boolean;
   readonly hasReply: boolean;
-  /** Whether its connection rests after it and its reply, and is used again later. */
+  /** Whether the connection is idle after the event and its reply, and is used again later. */
   readonly isIdleAfter: boolean;
   /** Whether its sender, and the process that opened its connection, are services that the system starts. */
   readonly isFromService: boolean;
   readonly isOpenedByService: boolean;
   /** Whether its sender is a process that the command started, and that has a preload. */
   readonly isFromChild: boolean;
-  /** Whether one failure is looked for, so that a fault may also cause others. */
+  /** Whether the search looks for one specific failure, so that a fault may also cause other failures. */
   readonly isNamed: boolean;
-  /** Its receiver, if that is such a service. */
+  /** The receiver, if it is a service that the system starts. */
   readonly receivingService: string | undefined;
-  /** For one of the first writes to a cluster: `etcd.leader`. */
+  /** For one of the first writes to a cluster, the role of that cluster's leader, such as `etcd.leader`. */
   readonly leader: string | undefined;
 }
 
@@ -58,15 +61,18 @@ export type Variant = {
 };
 
 interface Traits {
-  /** The keys that it takes, beside those that choose its event. The schema of a fault, the help and "Gone" follow them. */
+  /**
+   * The action's own keys, beside the keys that select an event. The fault schema, the help and the check of a fix are
+   * derived from these keys.
+   */
   readonly settings: z.ZodRawShape;
-  /** Whether it can harm data, and so runs only on request. The others do what a slow network or machine may. */
+  /** Whether the action can harm data, and so runs only on request. Other actions mimic a slow network or machine. */
   readonly isHarmful: boolean;
-  /** Whether it works only through a tap. Otherwise it needs a process to send signals to. */
+  /** Whether the action works only through a tap. Otherwise the action needs a process to signal. */
   readonly needsTap: boolean;
-  /** Why this machine cannot do it, if so. */
+  /** Why this machine cannot perform the action. Undefined if it can. */
   obstacle?(): string | undefined;
-  /** `paused` for what it does, and `continues` for its end if it has one. */
+  /** The wording of the action's start (`paused`), and of its end if it has one (`continues`). */
   readonly words: { readonly done: string; readonly over?: string };
   readonly search: {
     /** Lower levels are milder, and are tried first. */
@@ -94,7 +100,7 @@ export type ActionSpec = Traits &
       }
   );
 
-/** A message, and its reply if it has one. */
+/** The variants that hit a message, and its reply if the message has a reply. */
 export function messageAndReply({ canBeHeld, hasReply }: Place): Variant[] {
   return canBeHeld ? [{}, ...(hasReply ? [{ reply: true }] : [])] : [];
 }

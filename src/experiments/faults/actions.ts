@@ -20,7 +20,7 @@ export type Fault = Trigger & {
   [Key in Setting]?: z.output<Extract<Shape, Record<Key, unknown>>[Key]> | undefined;
 };
 
-/** Of two actions with the same setting, the later has the wider schema. */
+/** The settings of all actions. If two actions share a setting, the later action has the wider schema, which wins. */
 const SETTINGS: z.ZodRawShape = Object.assign({}, ...ACTION_NAMES.map((action) => ACTIONS[action].settings));
 export const faultSchema = triggerSchema.extend(
   z.object(SETTINGS).partial().shape,
@@ -28,7 +28,7 @@ export const faultSchema = triggerSchema.extend(
   shape: object;
 };
 
-/** How long a fault waits for its `until` by default. It is below the time-out of common test runners. */
+/** By default, a fault waits 2 s for its `until` event, which is below the time-out of common test runners. */
 export const UNTIL_MS = 2_000;
 
 export function hitsProcess(action: Action): boolean {
@@ -44,7 +44,7 @@ export function isOrdering(action: Action): boolean {
   return 'until' in ACTIONS[action].settings;
 }
 
-/** Whether it only makes something late. A cut is no delay, even if it lasts. */
+/** Whether an action only makes something late. A cut is not a delay, even if it has a duration. */
 export function isDelay(action: Action): boolean {
   return 'ms' in ACTIONS[action].settings && !ACTIONS[action].isHarmful;
 }

@@ -1,4 +1,7 @@
-/** One fault in one run: it waits for its event, acts, and ends. */
+/**
+ * Runs one fault in one run: counts the events that match the fault's selector, applies the action at the nth match,
+ * and ends the action after `ms`, at the `until` event, or on release.
+ */
 
 import { type Action, untilOf } from '#common/fault';
 import { iso } from '#common/iso';
@@ -23,26 +26,26 @@ import { watchUntil } from './until.ts';
 export interface FaultHost {
   readonly journal: Journal;
   readonly services: readonly ServiceTarget[];
-  /** Those of the command that have a preload. */
+  /** The command's child processes that have a preload. */
   readonly children: readonly Target[];
-  /** Undefined unless it is a cluster. */
+  /** Undefined unless the system is a cluster. */
   readonly leaders: Leaders | undefined;
   partition(partition: Partition): Disposable;
 }
 
-/** For a hold that must not overlap with others. Undefined if it may not begin. */
+/** Asks whether a hold that must not overlap with other holds may begin. Returns undefined if the hold may not. */
 export type TakeTurn = (end: (hasGivenWay: boolean) => void) => Disposable | undefined;
 
 type Victims = Pick<Firing, 'hit' | 'apart' | 'leaders'>;
 
-/** The event that each action on a message has claimed. A message cannot be both held and cut. */
+/** The action that has claimed each event, because a message cannot be both held and cut. */
 const claims = new WeakMap<Event, Action>();
 
 export class ArmedFault {
   readonly fault: PlannedFault;
-  /** Resolves with its event once the effect has begun. */
+  /** Resolves with the triggering event once the effect has begun. */
   readonly fired: Promise<Event>;
-  /** The event that its `until` has chosen, whether that has completed or not. */
+  /** The event that matched `until`, whether or not that event has completed. */
   awaited: Event | undefined;
   readonly #host: FaultHost;
   readonly #takeTurn: TakeTurn | undefined;
@@ -51,12 +54,12 @@ export class ArmedFault {
   readonly #over = Promise.withResolvers<void>();
   readonly #watching: Disposable;
   #matches = 0;
-  /** With `reply`, the request whose answer it waits for. */
+  /** With `reply`, the matched request, whose answer the fault waits for. */
   #request: Event | undefined;
   #unreachable: string | undefined;
   #missed: FaultRecord['missed'];
   #firing: Firing | undefined;
-  /** The event at which it fired, and the one that ended it. */
+  /** The event at which the fault fired, and the event that ended the fault. */
   #event: Event | undefined;
   #endedBy: Event | undefined;
   #ended: Promise<void> | undefined;
@@ -78,7 +81,7 @@ export class ArmedFault {
     return this.#firing;
   }
 
-  /** Like `end`, at the word of a test. */
+  /** Like `end`, for a fault that a test releases itself. */
   release(): Promise<void> {
     this.#missed ??= this.#unreachable === undefined ? 'released' : undefined;
     return this.end();
@@ -91,7 +94,10 @@ export class ArmedFault {
     await this.#ended;
   }
 
-  /** @param events those of the run, once it is over. They show what a fault that did not fire may have meant. */
+  /**
+   * Describes the fault for the manifest.
+   * @param events all events of the finished run, in which near misses are found for a fault that did not fire
+   */
   record(events?: readonly Event[]): FaultRecord {
     const given = maskFault(this.fault);
     const [firing, event, until] = [this.#firing, this.#event, this.#endedBy];
@@ -190,7 +196,10 @@ export class ArmedFault {
       );
   }
 
-  /** A follower that does not get the message is preferred, so that the request can still succeed. */
+  /**
+   * Resolves roles such as `etcd.follower` to replicas. A follower that is not the message's receiver is preferred, so
+   * that the request can still succeed.
+   */
   #sidesAt(event: Event): ReturnType<typeof resolveSides> & Pick<Firing, 'leaders'> {
     const { leaders } = this.#host;
     const found = new Map<string, Leader & { group: string }>();
@@ -245,7 +254,7 @@ export class ArmedFault {
       this.#endedBy ??= event;
       this.#update({ until: this.#endedBy.number });
       if (this.fault.whole) return;
-      // The next hold may be due before this one's message has gone on.
+      // The next hold may be due before the message of this hold has been delivered.
       turn?.[Symbol.dispose]();
       this.#over.resolve();
     };

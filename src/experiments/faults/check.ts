@@ -49,7 +49,7 @@ export function checkFault(
     throw refuse(
       'it needs messages, but no service has a "tap". Add one, pass --tap NAME=PORT, or for Node.js, Python and go test pass --instrument.',
     );
-  // In a cluster, a name that matches nothing would only show after its slow start.
+  // In a cluster, a name that matches nothing would otherwise show only after the cluster's slow start.
   for (const [key, name] of Object.entries({ from: fault.from, to: fault.to }))
     if (name !== undefined && !services.some((service) => service.name === name)) {
       const group = name.replace(/\d{1,3}$|\.(?:leader|follower)$/, '');
@@ -70,7 +70,7 @@ export function checkFault(
         `"${key}" must be a service that is started here${names.length > 0 ? `: ${names.join(', ')}` : ', and there is none'}.`,
       );
   if (spec.hits !== 'links') return;
-  // Whoever leads, a side must be left.
+  // Whichever replica leads, the other side of the partition must have a service.
   const hasTwoSides = Array.from({
     length: Math.max(1, ...groups.values().map(({ length }) => length)),
   }).some((_, i) => {

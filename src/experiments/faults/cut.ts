@@ -1,8 +1,13 @@
+/** The `cut` action, which breaks a connection or makes an operation fail. */
+
 import * as z from 'zod';
 import { type ActionSpec, messageAndReply, ms, type Place, type Variant } from './action.ts';
 
 const settings = { after: z.boolean().describe('Deliver first').optional(), ms };
-/** Longer than the usual pause between two requests of one operation, and shorter than the usual limit for connecting. */
+/**
+ * A search keeps a cut link down for 300 ms. That is longer than the usual pause between two requests of one operation,
+ * and shorter than the usual connect time-out.
+ */
 const OUTAGE_MS = 300;
 
 /**
@@ -18,7 +23,7 @@ export const cut = {
   search: {
     level: 2,
     perRun: 3,
-    // To cut the test's own connections proves nothing, unless a certain failure is looked for.
+    // Cutting the test's own connections proves nothing, unless the search looks for a specific failure.
     variantsAt: (place) =>
       place.isOpenedByService || place.isNamed ? [...messageAndReply(place), ...whileIdle(place)] : [],
   },
@@ -29,7 +34,10 @@ export const cut = {
   },
 } satisfies ActionSpec;
 
-/** No request fails, so the client may not notice that it has lost what the server kept for the connection. */
+/**
+ * The variant that drops an idle connection. No request fails, so the client may not notice that it has lost the state
+ * that the server kept for the connection.
+ */
 function whileIdle({ isIdleAfter, hasReply }: Place): Variant[] {
   return isIdleAfter ? [{ ...(hasReply && { reply: true }), after: true, ms: OUTAGE_MS }] : [];
 }

@@ -1,4 +1,7 @@
-/** What a fault that fired did to the order of a run's events. */
+/**
+ * Works out how a fault that fired changed the order of a run's events. The subject is the event that matched the
+ * fault's `on`. An overtaker passed the delayed subject, and a rival may have raced with the subject.
+ */
 
 import { tally } from '#common/collections';
 import type { FaultRecord } from '#formats/files/recording-manifest';
@@ -7,31 +10,31 @@ import { awaitsReply, type Event, isSameDirection, repliesIn } from '../events/e
 import { durationOf, hitsProcess, isDelay } from './actions.ts';
 import type { Firing } from './firing.ts';
 
-/** What a process does this soon after a delay is taken to have waited for it. */
+/** The next 3 operations of the delayed process are taken to have waited for the delay. */
 const MAX_FOLLOWERS = 3;
-/** A timer may end this much early by the wall clock. */
+/** A timer may end up to 10 ms early by the wall clock, so a 500 ms hold that lasted 492 ms counts as complete. */
 export const TIMER_SLACK_MS = 10;
 
 export interface Effect {
   readonly firing: Firing;
-  /** The event at which it fired, and the one that matched `on`. They differ only with `reply`. */
+  /** The event at which the fault fired, and the event that matched `on`. They differ only with `reply`. */
   readonly event: Event;
   readonly subject: Event;
   readonly endMs: number;
-  /** The messages and lines that came while it lasted, without replies and what a process that it hit did. */
+  /** The messages and lines that came during the fault, except replies and the traffic of a process that was hit. */
   readonly during: readonly Event[];
-  /** Those that passed a delayed message and share a key with it. */
+  /** The events that passed the delayed message and share a key with it. */
   readonly overtakers: readonly Event[];
   /**
-   * Those that may have raced with it: the overtakers, and those that conflict with what had to wait for it. Only a
-   * hold that fails with one of them as its `until` shows that it did.
+   * The events that may have raced with the subject: the overtakers, and the events that conflict with an operation
+   * that had to wait. A race is proved only if the test fails under a hold that has a rival as its `until`.
    */
   readonly rivals: readonly Event[];
-  /** The event that its `until` waited for. */
+  /** The event that the fault's `until` waited for. */
   readonly awaited: Event | undefined;
 }
 
-/** Undefined if the run had too many events to keep that of the firing. */
+/** Returns undefined if the run had so many events that the triggering event was not kept. */
 export function effectOf(firing: Firing, events: readonly Event[]): Effect | undefined {
   const { fault, hit, startMs, endMs = startMs } = firing;
   const event = events.find(({ number }) => number === firing.event);
@@ -53,7 +56,7 @@ export function effectOf(firing: Firing, events: readonly Event[]): Effect | und
   const passed = during.filter((other) => other.meaning.access !== 'none' && isDone(other));
   const waiter = isOfProcess ? hit[0] : (event.request ?? event).from;
   const isDelayed = (other: Event): boolean => isOfProcess || other.timeMs > endMs;
-  // What a process sends again and again in spite of the delay has not waited for it.
+  // An operation that the process sent twice or more during the delay, such as a poll, has not waited for the delay.
   const repeats = tally(during.filter(({ from }) => from === waiter).map(nameOf));
   const followers = later
     .filter((other) => other.from === waiter && other.meaning.access !== 'none' && isDelayed(other))
@@ -79,7 +82,7 @@ export function isCutShort({ firing: { fault, startMs }, endMs, awaited }: Effec
   return !awaited && endMs - startMs < (durationOf(fault) ?? 0) - TIMER_SLACK_MS;
 }
 
-/** Whether its `until` ended a hold before its time. */
+/** Whether the `until` event ended a hold before the hold's `ms` had passed. */
 export function endedEarly(record: FaultRecord): boolean {
   const { until_message: awaited, fired_at: start = '', ended_at: end = '' } = record;
   const lastedMs = Date.parse(end) - Date.parse(start);
@@ -90,7 +93,7 @@ function isRepeatOf(a: Event, b: Event): boolean {
   return a.from === b.from && nameOf(a) === nameOf(b);
 }
 
-/** Steps have few names, and differ in their lines. */
+/** Names an event. Steps such as `setTimeout` have few names, so their source line is added. */
 function nameOf({ kind, meaning, site }: Event): string {
   return kind.timing ? `${meaning.head} ${site}` : meaning.head;
 }

@@ -1,3 +1,5 @@
+/** The `hold` action, which delays one message or operation for `ms`, or `until` another event has completed. */
+
 import * as z from 'zod';
 import { selectorSchema, text } from '#common/fault';
 import { type ActionSpec, messageAndReply, ms } from './action.ts';

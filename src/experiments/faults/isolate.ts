@@ -1,3 +1,5 @@
+/** The `isolate` action, which cuts one service off from the network for a time. */
+
 import { type ActionSpec, ms, sendingService, target } from './action.ts';
 
 /** Holds all tapped traffic of a service, also that with its clients. The service and its timers keep running. */

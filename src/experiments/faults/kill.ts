@@ -1,3 +1,5 @@
+/** The `kill` action, which simulates the crash of a service. */
+
 import { type ActionSpec, sendingService, target } from './action.ts';
 
 /** Ends a service without warning, and starts it again at once, as a supervisor does. */

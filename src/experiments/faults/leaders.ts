@@ -1,4 +1,7 @@
-/** Follows who leads each group of replicas, from their logs, and else from their traffic. */
+/**
+ * Works out which replica leads each group, so that a fault can target a role such as `etcd.leader`. The replicas' logs
+ * decide if they can, and otherwise their traffic does. A claim is a line in which a replica says that it leads.
+ */
 
 import type { Signal } from '#catalog/patterns/names';
 import { catalogMatcher } from '#catalog/signals/catalog-matcher';
@@ -22,12 +25,15 @@ const OF_ROLES: readonly Signal[] = [
 ];
 const READ_CHARS = 2_000;
 const KEPT_MESSAGES = 2_000;
-/** A write is passed on within this time, and the messages of this last time are counted. */
+/** A leader is expected to pass a write on within 150 ms. The busiest replica is judged by the last 1,000 ms. */
 const [PASSING_MS, COUNTED_MS] = [150, 1_000];
-/** A leader sends this many times as much as the next, and some more. */
+/**
+ * The busiest replica counts as the leader if it sent at least 1.4 times as many messages as the next, plus 2. If the
+ * next sent 10, the leader must have sent 16.
+ */
 const CLEARLY = { factor: 1.4, more: 2 };
 
-/** The surest evidence. */
+/** The wording of the surest evidence: the replica's own log. */
 export const LOGGED = 'as it logged';
 
 export interface Leader {
@@ -39,7 +45,7 @@ export interface Leader {
 export class Leaders implements Watcher {
   readonly groups: Groups;
   readonly #replicas: ReadonlySet<string>;
-  /** For each replica, the line in which it last said that it leads, and the number of the last that says it does not. */
+  /** For each replica, its latest claim, and the event number of the latest line that says it does not lead. */
   readonly #claims = new Map<string, Event>();
   readonly #resigned = new Map<string, number>();
   /** The lines that tell of an election, but not who won it. */
@@ -58,7 +64,7 @@ export class Leaders implements Watcher {
       this.#messages = this.#messages.slice(-KEPT_MESSAGES);
   }
 
-  /** @param trigger the event at which it is asked */
+  /** @param trigger the event at which the leader is needed */
   leaderOf(group: string, trigger: Event): Leader {
     const members = this.groups.get(group) ?? [];
     const writes = this.#messages
@@ -93,7 +99,10 @@ export class Leaders implements Watcher {
       this.#elections.push(line);
   }
 
-  /** The latest claim counts. So does the news of an election that only one replica logs, as the leader of a stream does. */
+  /**
+   * Returns the replica with the latest claim that still stands. An election that only one replica logs counts as that
+   * replica's claim, as for the leader of a stream.
+   */
   #claimant(members: readonly string[]): string | undefined {
     const elections = this.#elections.filter(({ from }) => members.includes(from)).slice(-members.length);
     const news = elections.at(-1);
@@ -108,7 +117,7 @@ export class Leaders implements Watcher {
     return maxBy(standing, ({ number }) => number)?.from;
   }
 
-  /** Whether its log rules it out. If all have stepped down, none does. */
+  /** Whether a replica's log rules it out as the leader. If all replicas have stepped down, no replica is ruled out. */
   #follows(name: string, members: readonly string[]): boolean {
     const hasResigned = (one: string): boolean =>
       (this.#resigned.get(one) ?? 0) > (this.#claims.get(one)?.number ?? 0);
@@ -147,7 +156,7 @@ function signalsIn({ text }: Event): ReturnType<ReturnType<typeof catalogMatcher
   return catalogMatcher().match({ raw, message: raw, rest: undefined });
 }
 
-/** If a line tells of leaders or of its writer's role, its message without its header or its other fields. */
+/** For a log line about leaders or roles, returns the message without the line's header and other fields. */
 export function clauseOfRoles(event: Event): string | undefined {
   const at = signalsIn(event).find(({ signal }) => OF_ROLES.includes(signal))?.start;
   if (at === undefined) return undefined;

@@ -1,4 +1,7 @@
-/** The tests of a selector: the words of `on`, the source line of `at`, the sender and the receiver. */
+/**
+ * Tests events against a selector, which is the part of a fault that chooses its event: the words (`on`), the source
+ * line (`at`), the sender (`from`) and the receiver (`to`).
+ */
 
 import { posix } from 'node:path';
 import { type Selector, untilOf } from '#common/fault';
@@ -12,7 +15,10 @@ import { namesIn } from './targets.ts';
 
 /** @param meaningOf gives what a decoder knows of the message, which is asked only if the text does not match */
 export type Matcher = (text: string, meaningOf?: () => Partial<Meaning>) => boolean;
-/** Without `on`, all words match. @throws UserError if it is a bad regular expression */
+/**
+ * Builds the matcher for an `on`. Without `on`, every text matches.
+ * @throws UserError if `on` is a bad regular expression
+ */
 export type Compile = (on: string | undefined, key?: string) => Matcher;
 
 /**
@@ -30,7 +36,7 @@ export const containing: Compile = (on = '') => {
   };
 };
 
-/** @param faults all that will be compiled, if they are known. The engine is loaded only if one may need it. */
+/** @param faults all faults that will be compiled, if known. The regex engine is loaded only if a fault may need it. */
 export async function loadCompiler(faults?: readonly Pick<Fault, 'on' | 'until'>[]): Promise<Compile> {
   if (faults?.every((fault) => !isRegex(fault.on ?? '') && !isRegex(untilOf(fault)?.on ?? '')))
     return containing;
@@ -53,7 +59,7 @@ export function isSameFile(a: string, b: string): boolean {
   return one.endsWith(other) || other.endsWith(one);
 }
 
-/** Whether the project's line or a library's line that caused an event is this one. Without `at`, any is. */
+/** Whether `at` names the project's line or a library's line that caused an event. Always true without `at`. */
 export function isAt(
   at: string | undefined,
   { site, libraries = [] }: Pick<Event, 'site' | 'libraries'>,
@@ -94,8 +100,8 @@ export function isBetween(
 }
 
 /**
- * Whether an event counts for a fault's `nth` if it has the words. One that cannot be held counts only for a fault that hits a process, and
- * what the command's own processes do is no match for one that would hit the sender.
+ * Whether an event with the right words counts toward a fault's `nth`. An event that cannot be held counts only for a
+ * fault that hits a process. For such a fault, the target (by default the sender) must be one that `isTarget` accepts.
  */
 export function canMatch(
   fault: Omit<Fault, 'on'>,

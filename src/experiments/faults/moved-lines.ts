@@ -16,7 +16,7 @@ export class MovedLines {
   /** Whether the preloads must find the project's line behind every call, which `fetch` and gRPC hide. */
   needsTrace = false;
   readonly #given: readonly Fault[];
-  /** For each fault, the selectors that need no further look. One that has kept its line has `undefined`. */
+  /** For each fault, the selectors that are settled, with their new lines. An unmoved line is `undefined`. */
   readonly #moves: readonly Moves[];
 
   constructor(given: readonly Fault[]) {
@@ -33,8 +33,10 @@ export class MovedLines {
   }
 
   /**
-   * @param events of a run under `faults`. One that has failed may have ended before a line, so nothing moves after it.
-   * @returns whether the next run can hit what this one missed
+   * Looks for the moved lines in a finished run. A failed run may have ended before it reached a line, so no line is
+   * moved after a failed run.
+   * @param events the events of a run under `faults`
+   * @returns whether the next run can hit what this run missed
    */
   async learn(events: readonly Event[], hasFailed: boolean): Promise<boolean> {
     const compile = await loadCompiler(this.#given);
@@ -62,14 +64,14 @@ export class MovedLines {
   }
 }
 
-/** Whether tracing may find this line behind an event: one of the project, or a further one of its library. */
+/** Whether tracing may find the line `at` behind an event, as a line of the project or a further line of a library. */
 function mayHide({ isInLibrary, libraries = [] }: Event, at: string): boolean {
   return isInLibrary === true || libraries.some((line) => line.startsWith(`${at.split('/', 1)[0]}/`));
 }
 
 /**
- * The nearest line of the same file, and of two the later, since a fix usually adds lines. If that file no longer has the
- * operation, the one line of another file that has it.
+ * Returns the nearest line of the same file that has the operation. In a tie the later line wins, since a fix usually
+ * adds lines. If the file no longer has the operation, and exactly one line elsewhere has it, returns that line.
  */
 function nearestLine(at: string, matches: readonly Event[], hasWords: boolean): string | undefined {
   const { file = '', line = 0 } = splitLine(at) ?? {};

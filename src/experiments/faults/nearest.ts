@@ -1,3 +1,5 @@
+/** Finds the near misses of a fault that never fired, so that the user can correct the fault's selector. */
+
 import { firstOfEach } from '#common/collections';
 import { type Selector, splitLine } from '#common/fault';
 import { quoteLine } from '#common/safety/quote-line';
@@ -9,8 +11,8 @@ const TEXT_CHARS = 200;
 const SHOWN = 3;
 
 /**
- * The events that are most like a fault's `on`, each with its route. Of two that are equally so, the shorter comes first.
- * For a fault with `at` they have their source lines, and without `on` those are compared.
+ * Returns the 3 events that are most like a fault's `on`, each with its route. In a tie, the shorter event comes first.
+ * For a fault with `at`, source lines are shown too, and without `on` the source lines are compared.
  */
 export function nearestTo({ on, at }: Selector, events: readonly Event[]): string[] {
   const likenessTo = likeness(on ?? splitLine(at ?? '')?.file ?? '');

@@ -1,3 +1,5 @@
+/** The `partition` action, which splits the services into two sides for a time. */
+
 import * as z from 'zod';
 import { text } from '#common/fault';
 import { type ActionSpec, ms } from './action.ts';
@@ -23,7 +25,7 @@ export const partition = {
   isHarmful: false,
   needsTap: true,
   words: { done: 'cut off', over: 'heals' },
-  // A search has a plan of its own for it.
+  // A search plans partitions separately, so no event has a variant here.
   search: { level: 1, perRun: 1, variantsAt: () => [] },
   async apply(cut, over, { direction, reset }: z.infer<z.ZodObject<typeof settings>>) {
     using _partition = cut({ direction, reset });

@@ -1,3 +1,5 @@
+/** The `pause` action, which freezes a process for a time with SIGSTOP and SIGCONT. */
+
 import { type ActionSpec, ms, sendingService, target } from './action.ts';
 
 /** Stops a service or a child of the command and continues it, as a long garbage collection does. Its host still accepts connections. */

@@ -1,11 +1,14 @@
-/** The holds with which a search looks for an order: one at a time, each until nothing new happens. */
+/**
+ * Schedules the holds with which a search looks for a failing order. One hold is active at a time, and lasts until the
+ * run is quiet, which means that nothing new has happened for `quietMs`.
+ */
 
 import type { Journal } from '../events/journal.ts';
 import { News } from '../events/news.ts';
 import type { Fault } from './actions.ts';
 import type { Firing } from './firing.ts';
 
-/** A hold is repeated for a power of two times this long. */
+/** To repeat a hold, its duration is rounded up to 250, 500, 1,000 ms and so on. A hold of 300 ms becomes 500 ms. */
 const STEP_MS = 125;
 
 export class QuietHolds implements Disposable {
@@ -20,9 +23,9 @@ export class QuietHolds implements Disposable {
   }
 
   /**
-   * Lets a hold begin, unless a likelier one lasts. One that is less likely gives way to it.
-   * @param rank lower for a likelier one
-   * @returns what to dispose of when it has ended
+   * Lets a hold begin, unless a hold that is likelier to cause a failure is active. Any other active hold is ended.
+   * @param rank lower for a likelier hold
+   * @returns what to dispose of when the hold has ended
    */
   begin(rank: number, quietMs: number, end: (hasGivenWay: boolean) => void): Disposable | undefined {
     if (this.#active && this.#active.rank < rank) return undefined;
@@ -43,7 +46,7 @@ export class QuietHolds implements Disposable {
   }
 }
 
-/** The fault as a user can give it. A hold that quiet has ended gets at least the time that it lasted. */
+/** Returns the fault in a form that a user can give. A hold that ended because the run was quiet gets a fixed `ms`. */
 export function repeatable({ fault, startMs, endMs = startMs, until }: Firing): Fault {
   const { quiet_ms: quietMs, ...given } = fault;
   if (quietMs === undefined || until !== undefined) return given;

@@ -1,4 +1,7 @@
-/** The other side of a race, as a manifest has it: what passed a delay, what waited for it, and what led up to it. */
+/**
+ * Records the other side of a race for the manifest: the messages that passed a delay (`rivals`), the requests that
+ * waited for the delay (`waiting`), and the sender's operations around the read before a held write (`lead_up`).
+ */
 
 import { firstOfEach } from '#common/collections';
 import type { FaultRecord, MessageRecord } from '#formats/files/recording-manifest';

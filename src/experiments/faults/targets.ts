@@ -1,4 +1,7 @@
-/** The names by which a fault chooses services: `etcd2`, all of `etcd`, `etcd.leader` and `etcd.follower`. */
+/**
+ * Resolves the names by which a fault chooses services: a replica (`etcd2`), a whole group (`etcd`), or a role
+ * (`etcd.leader`, `etcd.follower`).
+ */
 
 import type { Fault } from './actions.ts';
 
@@ -16,14 +19,14 @@ export function namesIn(names: Fault['target']): string[] {
   return [names ?? []].flat();
 }
 
-/** Undefined for any other name. */
+/** Parses a role such as `etcd.leader`. Returns undefined for any other name. */
 function roleNamed(name: string, groups: Groups): Role | undefined {
   const role = ROLES.find((one) => name.endsWith(`.${one}`));
   const group = name.slice(0, name.lastIndexOf('.'));
   return role && groups.has(group) ? { group, role } : undefined;
 }
 
-/** Whether the replicas that a fault hits may be others in each run. */
+/** Whether a fault names a role, and so may hit different replicas in each run. */
 export function hasRole({ target, others }: Pick<Fault, 'target' | 'others'>): boolean {
   return [...namesIn(target), ...namesIn(others)].some((name) =>
     ROLES.some((role) => name.endsWith(`.${role}`)),
@@ -34,7 +37,7 @@ export function hasRole({ target, others }: Pick<Fault, 'target' | 'others'>): b
 interface Choices {
   readonly groups: Groups;
   leaderOf(group: string): string;
-  /** A replica that is a follower only if no other is left. */
+  /** A replica that is chosen as the follower only if no other follower is left. */
   readonly spared: string | undefined;
 }
 

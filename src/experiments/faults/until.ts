@@ -4,8 +4,9 @@ import { awaitsReply, type Event, isSameDirection } from '../events/event.ts';
 import type { Watcher } from '../events/journal.ts';
 
 /**
- * A request has completed once its reply has come, and any other event once it was delivered. One that waits behind the
- * held message can do neither, so it counts as soon as it is sent.
+ * Watches for the event that ends a hold. A request has completed once its reply has come, and any other event once it
+ * was delivered. An event that is queued behind the held message can never complete, so it counts as soon as it is
+ * sent.
  */
 export function watchUntil(
   held: Event,

@@ -1,4 +1,7 @@
-/** Words the operations on files, databases and programs, and says what they read and write. */
+/**
+ * Describes the calls that a preload reports: file operations, SQLite statements and child programs. Each call gets its
+ * words (the text in `wire.log`) and its keys (the files or tables that it reads or writes).
+ */
 
 import { hash, randomUUID } from 'node:crypto';
 import { closeSync, constants, openSync } from 'node:fs';
@@ -24,15 +27,15 @@ export type CallFacts = Pick<EventFacts, 'kind' | 'to' | 'words' | 'operation' |
 
 const clean = (text: string): string => wordsOf(Buffer.from(text.slice(0, MAX_MESSAGE_BYTES)));
 
-/** As `wire.log` has the names of senders and receivers. */
+/** Turns a text into a sender or receiver name for `wire.log`: `my app.db` becomes `my_app.db`. */
 export function asName(text: string): string {
   return text.slice(0, 64).replace(/[^\w.-]/g, '_');
 }
 
-/** They act on a symbolic link, and not on what it leads to. */
+/** The operations that act on a symbolic link itself, and not on the link's target. */
 const OF_LINKS = new Set(['lstat', 'readlink', 'remove', 'rename', 'replace', 'rm', 'symlink', 'unlink']);
 
-/** `writeFile claims/lint` */
+/** Describes a file operation, such as `writeFile claims/lint`. */
 export function ofFile(report: ReportOf<'file'>, names: PathNames): CallFacts {
   const { operation, paths, flags, mode } = report;
   const access = writes(report) ? 'write' : 'read';
@@ -48,14 +51,17 @@ export function ofFile(report: ReportOf<'file'>, names: PathNames): CallFacts {
   return { kind: KINDS.file, to: 'files', words, operation, decode, doFirstHalf: isTorn ? empty : undefined };
 }
 
-/** A call that must create its file would fail if that was done for it. */
+/** Whether the file may be emptied ahead of a held `writeFile`. An exclusive create (`wx`) would then fail. */
 function canBeEmptied({ flags = 'r' }: ReportOf<'file'>): boolean {
   return (
     truncates({ flags }) && !(typeof flags === 'number' ? flags & constants.O_EXCL : flags.includes('x'))
   );
 }
 
-/** `run git commit -m done`. What a program does is unknown, so all runs of one program are taken to conflict. */
+/**
+ * Describes a child program, such as `run git commit -m done`. A program's effects are unknown, so all runs of one
+ * program are taken to conflict.
+ */
 export function ofProgram({ argv }: ReportOf<'run'>, names: PathNames): CallFacts {
   const [file = '', ...others] = argv;
   // A fork under `node --test` repeats dozens of the runtime's options.
@@ -84,9 +90,9 @@ export function ofProgram({ argv }: ReportOf<'run'>, names: PathNames): CallFact
   };
 }
 
-/** How SQLCipher and its relatives take a passphrase. */
+/** The statements with which SQLCipher and its relatives take a passphrase. */
 const ENCRYPTION_KEY = /^ ?(?:PRAGMA (?:\w{1,64}\.)?(?:hex|text)?(?:re)?key\b|ATTACH(?=.{0,1000} KEY\b))/i;
-/** Before the name of a database in memory that several connections share. */
+/** The prefix of the name of an in-memory database that several connections share. */
 const SHARED_MEMORY = ':memory:';
 const LAST_STRING = /['"]([^'"]{1,1000})['"][ ;)]{0,9}$/;
 
@@ -106,7 +112,7 @@ export function sqliteReader(names: PathNames): (report: ReportOf<'sql'>) => Cal
     runSecrets().spare(parse(to).name);
     const shown = keyed ? `${keyed[0]} ${REDACTED}` : joinWords([words, values]);
     place ??= isInMemory ? database || randomUUID() : realPathOf(database);
-    // Any table may then be in another file.
+    // After `ATTACH`, any table may be in another file.
     hasAttached ||= /\bATTACH\b/i.test(code);
     const known = hasAttached ? undefined : place;
     return {
@@ -121,7 +127,10 @@ export function sqliteReader(names: PathNames): (report: ReportOf<'sql'>) => Cal
 
 const SALT = randomUUID();
 
-/** A checksum would give a short content away. What takes its place only tells whether two reads got the same. */
+/**
+ * Replaces the checksum of a read with a salted hash. A plain checksum would reveal a short content, while the hash
+ * shows only whether two reads got the same bytes.
+ */
 export function withoutChecksum(outcome: string): string {
   return outcome.replace(/(?<= bytes )[\da-f]{6}$/, (checksum) =>
     hash('sha256', SALT + checksum).slice(0, 6),

@@ -1,4 +1,7 @@
-/** What a program must get at its start, so that it and its descendants have their preloads. The core and the preload for Node.js share this file. */
+/**
+ * Computes the environment variables that a child program needs so that it and its descendants load their preloads.
+ * Both the `dsdebug` process and the preload for Node.js use this file.
+ */
 
 import { basename } from 'node:path';
 import { LANGUAGES, languageOf, NODE } from './languages.ts';
@@ -17,7 +20,7 @@ import {
 
 const SHELLS = new Set(['sh', 'bash', 'dash', 'zsh', 'make']);
 
-/** The variables to change for a program that is about to start, whatever its parent has left of ours. */
+/** Returns the variables to change for a program that is about to start, restoring any that its parent dropped. */
 export function changesFor(
   argv: readonly string[],
   env: Environment,
@@ -32,14 +35,17 @@ export function changesFor(
   const { NODE_OPTIONS = '', PATH } = env;
   if (languageOf(argv[0] ?? '') === NODE && refusesPreload([...argv, ...NODE_OPTIONS.split(' ')]))
     changes.NODE_OPTIONS = withoutPreload(NODE, NODE_OPTIONS, preload.home);
-  // The program of a nested `dsdebug` has that one's settings.
+  // A program that a nested `dsdebug` starts keeps the settings of the nested `dsdebug`.
   const code = [PATH ?? '', NODE_OPTIONS].flatMap(codesIn).find(isLive) ?? preload.code;
   if (PATH && needsLaunchers(argv, env))
     changes.PATH = withLaunchers(PATH, { ...preload, code: code.replace(PUT_BACK, '') });
   return changes;
 }
 
-/** A runtime keeps its `PATH`, since its preload sees what it starts. Any other program may run a shell line, as pnpm does. */
+/**
+ * Whether a program needs launchers on `PATH`. Node.js and Python do not, since their preloads see what they start,
+ * except for `node --run`. Any other program may run a shell line, as pnpm does.
+ */
 function needsLaunchers([file = '', ...words]: readonly string[], env: Environment): boolean {
   if (languageOf(file)) return words.some((word) => word === '--run' || word.startsWith('--run='));
   // `#!/usr/bin/env node` leads to a launcher, and dash drops a variable such as `a.b`.

@@ -1,4 +1,7 @@
-/** Changes the words of a command where its variables alone would not load the preload. The core and the preload for Node.js share this file. */
+/**
+ * Rewrites a command where environment variables alone would not load the preload, as for `python -I` or `env
+ * PYTHONPATH=. pytest`. Both the `dsdebug` process and the preload for Node.js use this file.
+ */
 
 import { basename } from 'node:path';
 import { LANGUAGES, type Language, languageOf } from './languages.ts';
@@ -6,10 +9,13 @@ import { withStarter } from './runtimes.ts';
 import { BEFORE_CODE, type Preload, PUT_BACK, withPreload } from './settings.ts';
 
 const SHELLS = new Set(['sh', 'bash', 'dash', 'zsh']);
-/** After one of these, only a shell can tell a command from text. */
+/** Quotes and similar characters. Past the first of them, only a shell can tell a command from quoted text. */
 const QUOTING = /["'`\\(<#]/;
 
-/** @param argv begins with the name under which `file` is started */
+/**
+ * Returns the arguments with which a program loads its preload.
+ * @param argv begins with the name under which `file` is started
+ */
 export function wordsFor(file: string, argv: readonly string[], preload: Preload): readonly string[] {
   if (languageOf(file)) return withStarter(file, argv, preload);
   const [name, line] = [basename(file), argv[2]];
@@ -22,12 +28,15 @@ export function wordsFor(file: string, argv: readonly string[], preload: Preload
   });
 }
 
-/** `PYTHONPATH=. .venv/bin/pytest` passes no launcher, so ours goes in front of each value that the line sets. */
+/**
+ * Adds the preload to each `NODE_OPTIONS=` and `PYTHONPATH=` in a shell line. `PYTHONPATH=. .venv/bin/pytest` needs
+ * this, because a program that is started by its path passes no launcher.
+ */
 export function lineFor(line: string, preload: Preload): string {
   if (line.includes(BEFORE_CODE)) return line;
   const plainEnd = QUOTING.exec(line)?.index ?? line.length;
   let canAssign = true;
-  // Words have the even positions, and what separates them the odd ones.
+  // After the split, words are at even indexes and separators at odd indexes.
   const parts = line.slice(0, plainEnd).split(/([ ;&|\n])/);
   const changed = parts.map((part, at) => {
     if (at % 2 === 1) canAssign ||= part !== ' ';

@@ -1,4 +1,8 @@
-/** The links and calls of one process. */
+/**
+ * Turns the reports of one process's preload into events, and answers each report once no fault holds it. A link is a
+ * socket connection that the process has opened. A call is a file operation, an SQLite statement or a child program. A
+ * step moves no data, as when a timer is armed. `protocol.ts` defines the reports and answers.
+ */
 
 import type { Actor, Event, EventFacts } from '../events/event.ts';
 import type { Fate } from '../events/journal.ts';
@@ -23,13 +27,13 @@ export interface Shared extends Network {
   readonly processes: Processes;
   readonly receivers: Receivers;
   readonly guard?: FileGuard;
-  /** Without it, steps that move no data are no events. */
+  /** Limits the steps that move no data. If this is absent, such steps do not become events. */
   readonly steps?: StepLimit;
 }
 
 type Respond = (answer: Answer) => void;
 
-/** The events of one report, and where they wait for their turn. */
+/** The events of one report, and the queue in which they wait for their turn. */
 interface Step {
   readonly queue: Queue;
   readonly events: readonly Event[];
@@ -44,9 +48,9 @@ interface Link {
   readonly queues: Readonly<Record<'send' | 'receive', Queue>>;
   /** The sides that have ended their streams. */
   readonly ended: Set<'client' | 'server'>;
-  /** That of the last bytes that were sent, or of the opening. */
+  /** The source lines of the last bytes that were sent, or of the opening of the link. */
   origin: Origin;
-  /** Set once a proxy was asked to join it to another machine. */
+  /** Set once the client has asked a proxy to connect this link to another machine. */
   isOutside?: boolean;
 }
 
@@ -59,14 +63,14 @@ export class Conversation {
   readonly #shared: Shared;
   readonly #guard: ProcessGuard | undefined;
   readonly #links = new Map<number, Link>();
-  /** Those that are not done, each with the arguments and the id of the program if it runs one. */
+  /** The unfinished calls, by number. A call that runs a program has that program's arguments and process id. */
   readonly #calls = new Map<
     number,
     { event: Event; argv: readonly string[]; origin: Origin; pid?: number }
   >();
   readonly #databases = new Map<number, (report: ReportOf<'sql'>) => CallFacts>();
   readonly #threads = new Map<number, Actor>();
-  /** Whether the report that is being read blocks the thread of the core. */
+  /** Whether holding the current report would block the thread in which `dsdebug` itself runs. */
   #isBlocking = false;
 
   constructor(speaker: PreloadedProcess, shared: Shared) {
@@ -119,7 +123,7 @@ export class Conversation {
     if (!isAnswered) endHold = this.#guard?.hold();
   }
 
-  /** Undefined for a report that no fault can act on. */
+  /** Takes in a report, and returns its events. Returns undefined for a report that no fault can act on. */
   #read(report: Report, thread: number): Step | undefined {
     const { paths, processes, receivers } = this.#shared;
     switch (report.type) {
@@ -217,7 +221,7 @@ export class Conversation {
     });
   }
 
-  /** The end follows the bytes that are still held. */
+  /** Closes a link, after the bytes that are still held have been delivered. */
   #close({ link: number, isByServer }: ReportOf<'close'>): void {
     const link = this.#links.get(number);
     this.#links.delete(number);
@@ -225,7 +229,7 @@ export class Conversation {
     link?.queues.send.add([], () => link.connection.close(closer));
   }
 
-  /** It has no turn, so no fault hits it. */
+  /** Records a connection to another machine. The event is not queued, so no fault can hit it. */
   #noteOutside(origin: Origin, actor: Actor, verb: string, to: string): void {
     const { journal } = this.#shared;
     const facts = { kind: KINDS.outside, actor, from: actor.process, to, words: `${verb} ${to}` };
@@ -254,9 +258,9 @@ export class Conversation {
       Buffer.from(report.base64, 'base64'),
     ] as const;
     const isEnd = bytes.length === 0;
-    // This is how the program learns of the drop.
+    // The end of the stream passes at once, because it tells the program that a fault has dropped the link.
     if (isEnd && link.owner.isDropped) return undefined;
-    // Bytes that are not read must still not pass those that are held.
+    // Bytes that are not decoded are queued too, so that they cannot overtake held bytes.
     const unread = { queue, events: [], depart() {} };
     const socks = side === 'client' && !isEnd ? link.socks.read(bytes) : undefined;
     if (link.isOutside || socks === 'login' || (isEnd && link.ended.has(side))) return unread;

@@ -1,4 +1,4 @@
-/** The variables with which the programs of a system load the preloads. A program's own stay in force. */
+/** Builds the environment in which the programs of a system load the preloads. The user's own values are kept. */
 
 import { fileURLToPath } from 'node:url';
 import { builtFile } from '#common/package-files';
@@ -17,7 +17,7 @@ export function preloadsHome(): string {
   return fileURLToPath(builtFile('preloads'));
 }
 
-/** It replaces the settings of an outer `dsdebug`. */
+/** Returns the environment with the preloads added. The settings of an outer `dsdebug` are replaced. */
 export function withPreloads(
   argv: readonly string[],
   given: NodeJS.ProcessEnv,

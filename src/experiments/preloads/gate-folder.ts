@@ -1,4 +1,4 @@
-/** Finds a place for the socket to which the preloads report. */
+/** Creates the folder for the gate, which is the Unix socket to which the preloads report. */
 
 import { tmpdir } from 'node:os';
 import { resolve } from 'node:path';
@@ -10,7 +10,10 @@ import { WatchedFolder } from '../machine/watched-folder.ts';
 /** The path of a Unix socket has at most 103 bytes on macOS, of which `/dsdebug-XXXXXX/gate` takes 20. */
 const MAX_PARENT_BYTES = 83;
 
-/** In `TMPDIR`, unless that is too long, as in a build sandbox. @throws UserError if there is no place */
+/**
+ * Creates the folder in `TMPDIR`, or in `/tmp` or a similar place if `TMPDIR` is too long, as in a build sandbox.
+ * @throws UserError if no candidate can hold the folder
+ */
 export function makeGateFolder(): WatchedFolder {
   const parents = [tmpdir(), '/tmp', process.env.XDG_RUNTIME_DIR, '/var/tmp', '/dev/shm'];
   for (const parent of parents.flatMap((each) => (each ? resolve(each) : []))) {

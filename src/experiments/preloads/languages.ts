@@ -1,4 +1,7 @@
-/** The languages that have a preload. The core and the preload for Node.js share this file. */
+/**
+ * Describes the languages that have a preload, and how each loads it. Both the `dsdebug` process and the preload for
+ * Node.js use this file.
+ */
 
 import { basename } from 'node:path';
 
@@ -6,18 +9,18 @@ export interface Language {
   readonly name: string;
   /** The oldest runtime that can have the preload. */
   readonly oldest: string;
-  /** The names of its runtime, and the programs that get a launcher. */
+  /** `programs` matches the runtime's file names. `launchers` lists the programs that get a launcher script. */
   readonly programs: RegExp;
   readonly launchers: readonly string[];
-  /** With these, its runtime only tells about itself, or starts another program. */
+  /** Options with which the runtime runs no user code itself, such as `--version` or `node --run`. */
   readonly idleOptions: readonly string[];
-  /** The variable that loads the preload, what separates its parts, and our part for the folder of the preloads. */
+  /** The variable that loads the preload, the separator of its entries, and the entry that `dsdebug` adds. */
   readonly variable: string;
   readonly separator: string;
   load(folder: string): string;
-  /** The values that can have our part in front of them in a shell line. */
+  /** Matches the assigned values in a shell line before which the preload's entry can safely be inserted. */
   readonly values: RegExp;
-  /** The starts of the packages that run, compile or measure tests. What they do for themselves is no event. */
+  /** Path prefixes of the packages that run, compile or measure tests. Their own operations are not reported. */
   readonly tools: string;
 }
 
@@ -30,7 +33,7 @@ export const NODE: Language = {
   variable: 'NODE_OPTIONS',
   separator: ' ',
   load: (folder) => `--require ${JSON.stringify(`${folder}/node.cjs`)}`,
-  // `$NODE_OPTIONS` has ours already.
+  // A value that begins with `$NODE_OPTIONS` already contains the preload.
   values: /^(?!"?\$\{?NODE_OPTIONS)/,
   tools: `@vitest/ @jest/ @babel/ @swc/ @swc-node/ @istanbuljs/ @cspotcode/ @tapjs/ jest- istanbul- babel- vitest/ vite/
     vite-node/ tinypool/ jest/ mocha/ ava/ tap/ c8/ nyc/ tsx/ ts-node/ ts-jest/ jiti/ esbuild/ rolldown/ pirates/
@@ -51,14 +54,14 @@ export const PYTHON: Language = {
   variable: 'PYTHONPATH',
   separator: ':',
   load: (folder) => `${folder}/python`,
-  // An empty value would add the working folder.
+  // An empty value would leave a trailing `:`, which adds the working folder to the module path.
   values: /^["']?(?:[\w./~]|\$\{?PWD\b|\$\(pwd\))/,
   tools: '_pytest/ pytest_cov/ xdist/ execnet/ coverage/',
 };
 
 export const LANGUAGES: readonly Language[] = [NODE, PYTHON];
 
-/** Undefined if the file is no runtime. */
+/** Returns the language of a runtime such as `/usr/bin/python3`, or undefined for any other program. */
 export function languageOf(file: string): Language | undefined {
   return LANGUAGES.find(({ programs }) => programs.test(basename(file)));
 }

@@ -1,4 +1,6 @@
-/** The folder of the cache in which launchers are kept. */
+/**
+ * Manages the store: the cache folder that holds the launchers, the scripts that restore a preload (`launchers.ts`).
+ */
 
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, rmdirSync, rmSync, statSync } from 'node:fs';
@@ -8,10 +10,16 @@ import { cacheSettings } from '#common/cache/settings';
 import { orUndefined } from '../machine/or-undefined.ts';
 import { LAUNCHERS } from './launchers.ts';
 
-/** A virtual environment may be missing for a while, and then be made again. */
+/**
+ * The launcher of a missing program is removed only once the launcher is 30 days old, because a deleted virtual
+ * environment may be created again.
+ */
 const KEPT_MS = 30 * 86_400_000;
 
-/** Empty if the cache is off, or is no folder of this user. @param home the folder of the preloads */
+/**
+ * Returns the store's path, or '' if the cache is off or does not belong to this user.
+ * @param home the folder of the preloads
+ */
 export function openLauncherStore(home: string): string {
   const { folder, limitBytes } = cacheSettings();
   // In `PATH`, dash takes `%` for the start of an option.
@@ -19,7 +27,7 @@ export function openLauncherStore(home: string): string {
   try {
     ownFolder(folder);
     makePrivateFolder(join(folder, LAUNCHERS));
-    // Each version of the script has its own, so that a launcher never changes.
+    // Each version of `launcher.sh` has its own store, so that a launcher never changes once it is written.
     const version = createHash('sha256').update(readFileSync(join(home, 'launcher.sh')));
     const store = join(folder, LAUNCHERS, version.digest('hex').slice(0, 8));
     orUndefined(() => prune(store, ''));

@@ -1,7 +1,12 @@
 /**
- * A shell line such as `NODE_OPTIONS=--no-warnings jest` drops the preload. So each folder of `PATH` that has a runtime is
- * preceded by one with a launcher for it (`launcher.sh`), which puts the preload back. That of `/usr/bin/node` is
- * `LAUNCHERS/usr/bin/node`. It stays, since a script may store its path. The core and the preload for Node.js share this file.
+ * Puts launchers on `PATH`. A launcher is a shell script (`launcher.sh`) that restores the preload and then starts the
+ * real runtime. Without a launcher, a shell line such as `NODE_OPTIONS=--no-warnings jest` would drop the preload.
+ *
+ * Each folder of `PATH` that has a runtime is preceded by a folder with a launcher of the same name. The launcher for
+ * `/usr/bin/node` is `STORE/usr/bin/node`, where STORE is a folder in the cache (see `launcher-store.ts`). Launchers
+ * are kept after the run, because a script may have saved the output of `command -v node`.
+ *
+ * Both the `dsdebug` process and the preload for Node.js use this file.
  */
 
 import fs from 'node:fs';
@@ -10,20 +15,22 @@ import { threadId } from 'node:worker_threads';
 import { LANGUAGES } from './languages.ts';
 import { BEFORE_CODE, decode, markOf, type Preload } from './settings.ts';
 
-/** In the path of every launcher. */
+/** The name of a folder in the path of every launcher, by which launchers are recognized on `PATH`. */
 export const LAUNCHERS = 'dsdebug-launchers';
 
 const NAMES = [...LANGUAGES.flatMap(({ launchers }) => launchers), 'go'];
-// They are taken before they are wrapped, and before a test can replace them.
+// These functions are captured at load time, before the preload wraps them or a test mocks them.
 const { accessSync, constants, existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } =
   fs;
 
+/** Adds the launcher folders to a `PATH`, and a last entry from which the launchers read the preload's settings. */
 export function withLaunchers(path: string, preload: Preload): string {
   const entries = withoutLaunchers(path).split(':');
   const folders = entries.flatMap((entry) => [...new Set(launchersOf(entry, preload)), entry]);
   return folders.length > entries.length ? [...folders, markOf(preload)].join(':') : entries.join(':');
 }
 
+/** Removes the launcher folders from a `PATH`, and the settings entry, which contains `/.dsdebug/` (`BEFORE_CODE`). */
 export function withoutLaunchers(path: string): string {
   return path
     .split(':')
@@ -31,7 +38,10 @@ export function withoutLaunchers(path: string): string {
     .join(':');
 }
 
-/** The folders that have the launchers for the runtimes in a folder. Without a place for them, the package has one for each name. */
+/**
+ * Returns the launcher folders for the runtimes in one folder of `PATH`. If a launcher cannot be written to the cache,
+ * the generic launcher that the package ships for that program name is used.
+ */
 function launchersOf(folder: string, preload: Preload): string[] {
   return (isAbsolute(folder) ? NAMES : []).flatMap((name) => {
     if (!isProgram(`${folder}/${name}`)) return [];
@@ -40,7 +50,7 @@ function launchersOf(folder: string, preload: Preload): string[] {
   });
 }
 
-/** Undefined if it cannot be written or run. */
+/** Writes a program's launcher if it is missing. Returns its path, or undefined if it cannot be written or run. */
 function writeLauncher(program: string, { home, code }: Preload): string | undefined {
   const { launchers, owner } = decode(code);
   const launcher = launchers + program;

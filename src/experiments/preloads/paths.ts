@@ -1,4 +1,4 @@
-/** Gives paths names that are the same in every run. */
+/** Gives paths names that are the same in every run: `/tmp/test-aB3xQz/lock` becomes `TMP/lock`. */
 
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -11,11 +11,11 @@ const TEMPORARY = 'TMP';
 /** pytest numbers the folders of its sessions. */
 const PYTEST_FOLDER = /^pytest-of-[^/]{1,200}\/pytest-\d{1,9}(?=\/|$)/;
 const MAX_FOLDERS = 10_000;
-/** The clock of the file system is coarser than ours. */
+/** File times come from a coarser clock, so a folder dated up to 50 ms before the start still counts as new. */
 const CLOCK_MS = 50;
 
 export class PathNames {
-  /** Each also as its real path. */
+  /** The working folder and the system's temporary folder, each as given and with symbolic links resolved. */
   readonly #homes: readonly string[];
   readonly #tmp: readonly string[];
   readonly #startMs = Date.now() - CLOCK_MS;
@@ -34,7 +34,10 @@ export class PathNames {
     this.#temporary.set(path, real).set(real, real);
   }
 
-  /** `claims/lint` below the working folder, `TMP/claims/lint` below a temporary one that the run made, or else as it is. */
+  /**
+   * Names a path: `claims/lint` in the working folder, and `TMP/claims/lint` in a temporary folder that the run made.
+   * Any other path is unchanged.
+   */
   nameOf(path: string): string {
     for (let folder = path; folder !== dirname(folder); folder = dirname(folder))
       if (this.#temporary.has(folder)) return TEMPORARY + path.slice(folder.length);
@@ -50,16 +53,16 @@ export class PathNames {
   }
 
   /**
-   * What tells a file from all others in a run: its name with its temporary folder, and the same for the path to which
-   * symbolic links lead now.
-   * @param isOfLink whether a link at the end of the path is meant itself, as by `unlink`
+   * Returns the places of a path, which identify a file within one run. Unlike a name, a place says which temporary
+   * folder holds the file. A path through symbolic links also has the place of its target.
+   * @param isOfLink whether the operation acts on a final link itself, as `unlink` does
    */
   placesOf(path: string, isOfLink: boolean): string[] {
     const real = isOfLink ? join(realPathOf(dirname(path)), basename(path)) : realPathOf(path);
     return distinct(distinct([path, real]).map((one) => this.#placeOf(one)));
   }
 
-  /** The outermost temporary folder counts, since removing it also removes those within. */
+  /** Uses the outermost temporary folder, since removing that folder also removes the folders inside it. */
   #placeOf(path: string): string {
     let place = this.nameOf(path);
     for (let folder = path; folder !== dirname(folder); folder = dirname(folder)) {
@@ -69,7 +72,7 @@ export class PathNames {
     return place;
   }
 
-  /** A line of source code is relative to the working folder, or to the folder of packages that has it. */
+  /** Shortens a source line to be relative to its folder of packages, such as `node_modules`, or the working folder. */
   siteOf(site: string): string {
     return inPackages(site) ?? below(this.#homes, site)[0]?.rest ?? this.nameOf(site);
   }
@@ -88,7 +91,7 @@ function below(roots: readonly string[], path: string): { root: string; rest: st
   );
 }
 
-/** Also of a file that does not exist yet. */
+/** Resolves the symbolic links in a path, even if the file does not exist yet. */
 export function realPathOf(path: string): string {
   let known = path;
   while (known !== dirname(known) && !existsSync(known)) known = dirname(known);

@@ -1,4 +1,7 @@
-/** What the preloads leave out, and what counts as a write. They hold no such rule themselves. */
+/**
+ * Decides which paths the preloads do not report, and which file operations are writes. The preloads have no such rules
+ * of their own: they ask for the policy when they start.
+ */
 
 import { constants } from 'node:fs';
 import { join } from 'node:path';
@@ -12,7 +15,7 @@ const SYSTEM = [
     'bin sbin lib lib64 libexec include share'.split(' ').map((name) => `${root}/${name}`),
   ),
 ];
-/** By the names that Node.js and Python have for them. Any other operation but `open` writes. */
+/** The file operations that only read, as Node.js and Python name them. For `open`, the flags decide. */
 const READS = new Set(
   'access exists lexists isfile isdir islink stat lstat fstat realpath readlink read readv readFile opendir readdir listdir scandir'.split(
     ' ',
@@ -20,7 +23,11 @@ const READS = new Set(
 );
 const WRITING_FLAGS = constants.O_WRONLY | constants.O_RDWR | constants.O_CREAT | constants.O_TRUNC;
 
-/** A project, or the folder for temporary files, may lie in one of the system's. @param runtime its own files and folders */
+/**
+ * Builds the rules for a process. The longest matching folder wins, so a project in `/usr/share/app` is reported.
+ * @param own the working folder and the temporary folder
+ * @param runtime the files and folders of Node.js or Python itself
+ */
 export function policyFor(own: readonly (string | undefined)[], runtime: readonly string[]): Policy {
   const rules = [
     ...[...SYSTEM, ...runtime].map((path) => `-${join(path, '/')}`),
@@ -46,7 +53,7 @@ export function writes({ operation, flags = 'r' }: Pick<ReportOf<'file'>, 'opera
   return typeof flags === 'number' ? (flags & WRITING_FLAGS) !== 0 : /[wax+]/.test(flags);
 }
 
-/** Whether it opens a file so that one which exists is emptied. */
+/** Whether the flags of an `open` empty an existing file. */
 export function truncates({ flags = 'r' }: Pick<ReportOf<'file'>, 'flags'>): boolean {
   return typeof flags === 'number' ? (flags & constants.O_TRUNC) !== 0 : flags.includes('w');
 }

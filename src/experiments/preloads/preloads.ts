@@ -1,4 +1,8 @@
-/** Receives the reports of the preloads of one system, and turns them into events. */
+/**
+ * Runs the socket server to which the preloads of one system report, and hands each report to the `Conversation` of its
+ * process. A preload is a module that `dsdebug` loads into each Node.js and Python process to report and delay its
+ * operations. `protocol.ts` defines the messages, and the bell: a thread's second socket, for late answers.
+ */
 
 import { once } from 'node:events';
 import { createServer, type Socket } from 'node:net';
@@ -27,7 +31,7 @@ import { encode, type Preload, withoutPutBack } from './settings.ts';
 import { readNotes, whyUnloaded } from './unseen-programs.ts';
 
 export interface PreloadHost extends Pick<Shared, 'paths' | 'processes' | 'receivers' | 'guard' | 'steps'> {
-  /** Whether source lines are to be found at any cost. */
+  /** Whether the preloads look for the source line of every operation, even where that is slow, as for `fetch`. */
   readonly isTraced: boolean;
   onProblem(problem: string): void;
 }
@@ -45,17 +49,17 @@ export class Preloads implements Source {
   ];
   readonly #host: PreloadHost;
   #shared: Shared | undefined;
-  /** Only this user can enter it. */
+  /** The folder of the server's socket. Only this user can enter the folder. */
   readonly #folder = makeGateFolder();
   readonly #launchers = openLauncherStore(preloadsHome());
-  /** The programs whose start showed that they can have no preload, by their names. */
+  /** The programs whose options rule out a preload, such as `node --permission`, by name. */
   readonly #unwatched = new Map<string, UnseenProgram>();
   readonly #server = createServer();
   readonly #sockets = new Set<Socket>();
-  /** A thread may be told to wait before its bell has arrived. */
+  /** The bell of each thread. Each is a promise, because a thread may be told to wait before its bell has connected. */
   readonly #bells = new Map<string, PromiseWithResolvers<Socket>>();
   readonly #conversations = new WeakMap<PreloadedProcess, Conversation>();
-  /** The working folders whose files of variables were read. */
+  /** The working folders whose `.env` files have been searched for secrets. */
   readonly #folders = new Set<string>();
 
   constructor(host: PreloadHost) {
@@ -69,7 +73,7 @@ export class Preloads implements Source {
     await once(this.#server.listen(this.#path), 'listening');
   }
 
-  /** Most commands need only other variables. */
+  /** Changes a launch so that the program loads its preload. For most commands, only the environment changes. */
   extend({ run, env, service }: Launch): Launch {
     const [argv, preload] = [typeof run === 'string' ? ['sh'] : run, this.#preloadOf(service)];
     this.#noteStart(argv);
@@ -87,7 +91,10 @@ export class Preloads implements Source {
     return languageOf(file) !== undefined;
   }
 
-  /** Only the first sight of a runtime counts, since a process that sets its title overwrites its environment. */
+  /**
+   * Lists the programs that ran without their preload. Only the first sample of a process counts, since a process that
+   * sets its title overwrites its environment.
+   */
   unseen({ programs }: Observed): UnseenProgram[] {
     const silent = programs.filter(
       ({ pid, file }) => this.watches(file) && !this.#host.processes.nameOf(pid),
@@ -100,7 +107,7 @@ export class Preloads implements Source {
     if (this.#shared) this.#shared.isEnding = true;
   }
 
-  /** A preload whose socket closes lets everything go. */
+  /** Closes all sockets. A preload whose socket closes releases every held operation. */
   [Symbol.dispose](): void {
     this.#server.close();
     for (const socket of this.#sockets) socket.destroy();
@@ -160,7 +167,7 @@ export class Preloads implements Source {
     socket.on('close', () => this.#bells.delete(`${report.pid} ${report.thread}`));
   }
 
-  /** A parent may give its child secrets that `dsdebug` itself does not have. */
+  /** Learns the secrets in a process's environment. A parent may give its child secrets that `dsdebug` lacks. */
   #learn(variables: readonly (readonly [string, string])[], folder: string | undefined): void {
     learnVariables(Object.fromEntries(variables.filter(([name, value]) => process.env[name] !== value)));
     if (folder === undefined || this.#folders.has(folder)) return;
@@ -182,7 +189,7 @@ export class Preloads implements Source {
     };
   }
 
-  /** @returns what hears the further reports of the thread */
+  /** Answers a thread's first report. @returns the handler for the thread's further reports */
   #greet(hello: ReportOf<'hello'>, socket: Socket, shared: Shared): Hear {
     this.#learn(hello.variables ?? [], hello.folder);
     const { processes, isTraced } = this.#host;

@@ -1,4 +1,7 @@
-/** The processes that have a preload, under names that are the same in every run. */
+/**
+ * Tracks the processes that have a preload, and gives them names that are the same in every run: two processes of
+ * `agent.mjs` are `agent` and `agent-2`.
+ */
 
 import { programName, programWord, UNNAMED } from '#formats/files/program-name';
 import type { Target } from '../faults/action.ts';
@@ -6,7 +9,7 @@ import type { Origin, ReportOf } from './protocol.ts';
 import { RunnerWatch } from './runner-watch.ts';
 import type { Environment } from './settings.ts';
 
-/** They only start the test, and keep logs and caches of their own. */
+/** Package managers are ignored: they only start the test, and write their own logs and caches. */
 const PACKAGE_MANAGER =
   /(?:^|\/)(?:np[mx](?:-cli\.js|-prefix\.js)?|yarn(?:\.c?js)?|pnp[mx](?:\.[cm]?js)?|corepack(?:\.js)?)$/;
 
@@ -14,15 +17,15 @@ export class PreloadedProcess implements Target {
   readonly name: string;
   readonly pid: number;
   readonly origin: Target['origin'];
-  /** The line that started it, and the test that its parent was running then. */
+  /** The source line that started this process, and the test that its parent was running then. */
   readonly startedBy: Origin;
-  /** Whether the test has started it. That leaves out the command, the services and the workers of a test runner. */
+  /** Whether the test started this process. False for the command, the services and a test runner's workers. */
   isOfTest = false;
-  /** The call with which it is starting a program whose id is not known. A synchronous call never tells it. */
+  /** The origin of the call that is starting a child whose pid is unknown. A synchronous call never reports the pid. */
   starting: Origin | undefined;
-  /** The number of its threads that are connected. */
+  /** The number of connected threads. */
   threads = 0;
-  /** How it was started. */
+  /** The working folder and the environment at the start of the process. */
   start: Pick<ReportOf<'hello'>, 'folder'> & { readonly env: Environment } = { env: {} };
   readonly #goneListeners: (() => void)[] = [];
 
@@ -42,7 +45,7 @@ export class PreloadedProcess implements Target {
     this.#goneListeners.push(listener);
   }
 
-  /** The socket of one of its threads has closed. */
+  /** Notes that the socket of one thread has closed. */
   loseThread(): void {
     if (--this.threads === 0) for (const listener of this.#goneListeners.splice(0)) listener();
   }
@@ -52,12 +55,12 @@ export class PreloadedProcess implements Target {
     return () => this.#signal('SIGCONT');
   }
 
-  /** Its id is another process's once it has ended, and its sockets then are closed. */
+  /** Signals the process only while it is connected, because the pid of an ended process may be reused. */
   #signal(signal: NodeJS.Signals): void {
     try {
       if (this.isReachable()) process.kill(this.pid, signal);
     } catch {
-      // It has just ended.
+      // The process has just ended.
     }
   }
 }
@@ -67,7 +70,7 @@ export class Processes {
   readonly #command: string;
   readonly #reserved: ReadonlySet<string>;
   readonly #byPid = new Map<number, PreloadedProcess>();
-  /** The names that children got as they were started, which is an order that chance does not change. */
+  /** Children by pid. They are named in the order of their starts, because the order of their greetings varies. */
   readonly #started = new Map<number, { script: string; name: string; by: Origin }>();
   readonly #counts = new Map<string, number>();
   #hasCommand = false;
@@ -105,7 +108,7 @@ export class Processes {
     this.#started.set(pid, { script, name: this.#numbered(script), by });
   }
 
-  /** Undefined for one whose operations are of no interest. */
+  /** Registers the process that sent a `hello`. Returns undefined for a package manager, which is not watched. */
   greet(hello: ReportOf<'hello'>): PreloadedProcess | undefined {
     const { pid, parent, argv, service, variables = [], folder } = hello;
     const known = this.#byPid.get(pid);
@@ -131,7 +134,7 @@ export class Processes {
     return greeted;
   }
 
-  /** The worker of a test runner says less than the command that started it. */
+  /** Names a process after its script. A test runner's worker gets the command's name, which says more. */
   #scriptOf(argv: readonly string[]): string {
     const name = programName(argv);
     return name === UNNAMED || programWord(argv).includes('node_modules') ? this.#command : name;

@@ -36,22 +36,25 @@ export const MUTED_MS = 100;
 export interface Origin {
   /** The innermost line of the project's code that led to the operation: `/app/agent.mjs:14`. */
   readonly site?: string;
-  /** The lines of the libraries between it and the operation, the innermost first. */
+  /** The source lines in libraries between `site` and the operation, the innermost first. */
   readonly libraries?: readonly string[];
   /** The test that is running, as its runner's command line takes it: an absolute path, or a node id of pytest. */
   readonly test?: { readonly runner: string; readonly name: string };
-  /** The thread that has caused it, if threads share their sockets. By default it is the one that said `hello`. */
+  /** The thread that caused the operation, if threads share their sockets. By default, the thread that said `hello`. */
   readonly thread?: number;
   /** Set while a module is imported that is neither the program's script nor a test file. */
   readonly isLoading?: boolean;
 }
 
 interface Waiting {
-  /** Unique in its thread. */
+  /** Set if the operation can wait while its thread goes on. The id is unique within the thread. */
   readonly id?: number;
 }
 
-/** Links and calls are numbered by their process, so that another thread can go on with one. */
+/**
+ * A file operation, statement or child program. Calls and links (connections) are numbered per process, so that one
+ * thread can continue what another began.
+ */
 interface Call extends Origin, Waiting {
   readonly call: number;
 }
@@ -66,19 +69,19 @@ export type Report =
       readonly parent: number;
       readonly thread: number;
       readonly argv: readonly string[];
-      /** Those of Node.js itself, which its `argv` lacks. */
+      /** The options of Node.js itself, which `argv` lacks. */
       readonly options?: readonly string[];
       readonly service?: string;
-      /** Its working folder, and for Python its interpreter. */
+      /** The working folder of the process, and for Python the path of the interpreter. */
       readonly folder?: string;
       readonly interpreter?: string;
-      /** Its environment, as names and values. It is not recorded. */
+      /** The environment of the process, as names and values. The environment is not recorded. */
       readonly variables?: readonly (readonly [string, string])[];
     }
-  /** It gets no answer. */
+  /** Identifies a socket as a thread's bell. This report gets no answer. */
   | { readonly type: 'bell'; readonly pid: number; readonly thread: number }
   | { readonly type: 'listen'; readonly address: Address }
-  /** Before the program learns that a connection is made. It is only needed once a link of the process was cut. */
+  /** Sent before the program learns that a connection is made. Needed only after a link of the process was cut. */
   | ({ readonly type: 'connecting'; readonly address: Address } & Waiting)
   /** Once the connection is made, so `host` is an IP address. Nothing else of a link is reported before the answer. */
   | ({
@@ -86,7 +89,7 @@ export type Report =
       readonly link: number;
       readonly address: Address;
       readonly localPort?: number;
-      /** Set if it was open before the watch began, so that its first bytes are missing. */
+      /** Set if the link was open before the watch began, so that its first bytes are missing. */
       readonly isUnderway?: boolean;
     } & Origin)
   /** Before bytes are sent, and before those that have come are given to the program. Under TLS they are in the clear. To send or to receive none is the end of the stream. */
@@ -100,10 +103,13 @@ export type Report =
       readonly paths: readonly string[];
       /** For `open` and `writeFile`, as the program gave them: `r+`, or the bits of the system. */
       readonly flags?: string | number;
-      /** For `writeFile`, that of a file which it creates. */
+      /** For `writeFile`, the permissions of a newly created file. */
       readonly mode?: string | number;
     } & Call)
-  /** `connection` tells those of a process apart. `database` is an absolute path, or for one in memory empty, or `:memory:NAME` if it is shared. */
+  /**
+   * An SQLite statement. `connection` tells the connections of a process apart. `database` is an absolute path. For an
+   * in-memory database it is empty, or `:memory:NAME` if the database is shared.
+   */
   | ({
       readonly type: 'sql';
       readonly database: string;
@@ -115,7 +121,7 @@ export type Report =
   | ({ readonly type: 'run'; readonly argv: readonly string[] } & Call)
   /** At once after a program was started, if its id is known. */
   | { readonly type: 'started'; readonly call: number; readonly pid: number }
-  /** The same for a child that no `run` has announced, such as a fork. */
+  /** Like `started`, for a child that no `run` has announced, such as a fork. */
   | { readonly type: 'forked'; readonly pid: number; readonly argv: readonly string[] }
   /**
    * A step that moves no data. `name` is one of a few fixed ones, such as `setInterval` or `accept connection`, and `detail` is
@@ -154,24 +160,27 @@ export interface Policy {
   /** Such as `-/usr/lib/` and `+/app/`. The last is `+/`. */
   readonly folders: readonly string[];
   readonly packages: readonly string[];
-  /** The starts of the packages whose own operations are left out. */
+  /** Path prefixes of the packages, such as test runners, whose own operations are left out. */
   readonly tools: readonly string[];
 }
 
 export type ReportOf<Type extends Report['type']> = Extract<Report, { readonly type: Type }>;
 
-/** A core that runs in the thread that it watches. It gets the same reports by a call, and can hold only those with `id`. */
+/**
+ * A core that runs in the thread that it watches. Reports arrive as function calls, and only a report with `id` can be
+ * held.
+ */
 export interface LocalCore {
-  /** That of its own code. */
+  /** The folder of the core's own code. */
   readonly folder: string;
   readonly policy: Policy;
   /** The number of the operation whose work is running. Reports have it as their `thread`. */
   readonly tasks: AsyncLocalStorage<number | undefined>;
-  /** If it returns `wait`, then `later` gets the real answer. */
+  /** Answers a report. If the answer is `wait`, then `later` gets the real answer. */
   hear(report: Report, later: (answer: Answer) => void): Answer;
   /** The words and variables with which to start a program. Undefined leaves them as they are. */
   launch(argv: readonly string[], env: Variables): { argv: readonly string[]; env: Variables } | undefined;
-  /** Told of work whose steps cannot be reported. */
+  /** Called when the thread starts work whose steps cannot be reported. */
   onUnseen(what: 'worker' | 'http2'): void;
 }
 
@@ -180,6 +189,6 @@ type Variables = Readonly<Record<string, string | undefined>>;
 export interface LocalWatch {
   /** Spares no effort to find the `site` of each operation, until the returned function is called. */
   trace(): () => void;
-  /** Lets all go that is held, and takes back every change to the runtime. */
+  /** Releases all held operations, and undoes every change to the runtime. */
   stop(): Promise<void>;
 }

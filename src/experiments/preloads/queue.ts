@@ -1,14 +1,17 @@
-/** One direction of a link, or one step of a call. Its reports are answered in their order, unless a fault holds them. */
+/**
+ * Queues the reports of one direction of a connection, or the request or reply of one call. Each event gets a turn, in
+ * which a fault may hold or cut it. Reports are answered in order, so a held report delays all later reports.
+ */
 
 import type { Event } from '../events/event.ts';
 import type { Fate, Gate, Journal } from '../events/journal.ts';
 
 interface Waiting {
   readonly events: readonly Event[];
-  /** How many of them have had their turn, and how often the queue had waited when they came. */
+  /** `turns` counts the events that have had their turn. `stalls` is the queue's stall count when the report came. */
   turns: number;
   readonly stalls: number;
-  /** Whether a fault has held one of them, as opposed to an event before them. */
+  /** Whether a fault held one of these events, as opposed to an event ahead of them. */
   isHit?: boolean;
   leave(fate: Fate | undefined, isHit: boolean): void;
 }
@@ -36,7 +39,7 @@ export class Queue implements Gate {
     this.#owner = owner;
   }
 
-  /** @param events those that a report completes. They leave together, since the program handed them over so. */
+  /** @param events the events that a report completes. They leave together, as the program handed them over. */
   add(events: readonly Event[], leave: Waiting['leave']): void {
     this.#waiting.push({ events, turns: 0, stalls: this.#stalls, leave });
     this.#pump();

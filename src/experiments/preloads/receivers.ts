@@ -1,4 +1,4 @@
-/** Names the process at the other end of a link. */
+/** Names the process at the other end of a link, which is a connection that a process with a preload has opened. */
 
 import { BlockList, isIP, isIPv6 } from 'node:net';
 import { hostname, networkInterfaces } from 'node:os';
@@ -11,7 +11,7 @@ type Opening = Pick<ReportOf<'connect'>, 'address' | 'localPort'>;
 export interface ReceiverHost {
   /** Whether a tap or the receiver of telemetry has this port. */
   isOurs(port: number): boolean;
-  /** The name of the process that listens there, if it can be found. */
+  /** Finds the name of the process that listens on a port, if possible. */
   nameListener?(port: number): Promise<string | undefined>;
 }
 
@@ -48,7 +48,10 @@ export class Receivers {
     return `.${name}`.endsWith('.localhost') || name === hostname().toLowerCase();
   }
 
-  /** TLS takes over such a connection as a new link, which must not be read either. */
+  /**
+   * Notes a connection that a proxy leads to another machine. TLS reports that connection again as a new link, which
+   * must not be read either.
+   */
   addTunnel(report: ReportOf<'connect'>, pid: number): void {
     this.#tunnels.add(connectionOf(report, pid));
   }
@@ -63,7 +66,10 @@ export class Receivers {
     return this.#host.nameListener?.(port).then((name) => this.add(address, name ?? `localhost:${port}`));
   }
 
-  /** Undefined for a link that is recorded in another way. @param pid of the process that has made it */
+  /**
+   * Names a link's receiver. Returns undefined for a link to a tap or the telemetry receiver, or inside a tunnel.
+   * @param pid the process that opened the link
+   */
   find(report: Opening, pid: number): { name: string; isRemote: boolean } | undefined {
     const { address } = report;
     if (this.#tunnels.has(connectionOf(report, pid))) return undefined;

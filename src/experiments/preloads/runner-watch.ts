@@ -1,4 +1,4 @@
-/** The test runners of the current run: how each was started, and whether `node:test` still has a test to finish. */
+/** Tracks the test runners of the current run: how each was started, and whether `node:test` is still running tests. */
 
 import { dirname } from 'node:path';
 import type { RunnerLaunch } from '../events/runner-launch.ts';
@@ -16,7 +16,7 @@ interface Process {
 export interface TestActivity {
   /** Whether a test is running, or a test file is loading. */
   readonly isBusy: boolean;
-  /** When the last test ended, by `performance.now()`. Undefined if no process has told of one. */
+  /** When the last test ended, by `performance.now()`. Undefined if no process has reported the end of a test. */
   readonly idleSinceMs: number | undefined;
   /** Whether a process still runs whose tests are over. */
   readonly isLingering: boolean;
@@ -48,7 +48,10 @@ export class RunnerWatch {
     [this.#idleSinceMs, this.#given] = [undefined, given];
   }
 
-  /** What starts while a runner is running belongs to that one, even if it is a runner itself. */
+  /**
+   * Notes a new process. A process that starts while a runner is running belongs to that runner, even if the process is
+   * a runner itself.
+   */
   greet(process: Process, hello: ReportOf<'hello'>): void {
     const { argv, options = [], interpreter, parent, folder = '.', variables = [] } = hello;
     const [owner, outer] = this.#launches.entries().find(([one]) => one.isReachable()) ?? [];
@@ -73,7 +76,7 @@ export class RunnerWatch {
     this.#launches.set({ pid: 0, isReachable: () => false }, launch);
   }
 
-  /** Those of a runner's variables that the command did not have. */
+  /** Returns the variables of a runner that the command lacked, or had with another value. */
   addedAmong(variables: RunnerLaunch['variables']): RunnerLaunch['variables'] {
     const added = Object.entries(variables)
       .map(([name, value]) => [name, ownValue(name, value)] as const)

@@ -1,4 +1,7 @@
-/** What the command line of Node.js or Python means for its preload. `launcher.sh` decides alike. */
+/**
+ * Works out from the command line of Node.js or Python whether the preload can load, and works around `python -I`.
+ * `launcher.sh` makes the same decisions.
+ */
 
 import { type Language, languageOf, PYTHON } from './languages.ts';
 import type { Preload } from './settings.ts';
@@ -6,17 +9,22 @@ import type { Preload } from './settings.ts';
 const PERMISSION = '--permission';
 const EVAL_OPTIONS = ['-e', '-p', '-pe', '--eval', '--print'];
 export const STARTER = '/python/isolated.py';
-/** Python's options that take no value, and then perhaps one that does, with that value. */
+/**
+ * Matches a group of Python's options: flags without a value, then perhaps an option with its value, as in `-Impip`.
+ */
 const PYTHON_OPTIONS = /^-([bBdEiIOPqRsSuv]*)(?:([cmWX])(.*))?$/s;
 
-/** Node.js lets a script under `--permission` read its preloads, but not code on the command line, which then does not start. */
+/**
+ * Whether Node.js would fail to start with a preload. Under `--permission`, a script may read its preloads, but code
+ * that is given with `-e` or `-p` may not.
+ */
 export function refusesPreload(words: readonly string[]): boolean {
   return (
     words.includes(PERMISSION) && words.some((word) => EVAL_OPTIONS.includes(word.split('=', 1)[0] ?? ''))
   );
 }
 
-/** The option that keeps a runtime from loading its preload, or that from reaching the core. */
+/** Names the kind of option that keeps a runtime from loading its preload, or the preload from reaching `dsdebug`. */
 export function obstacleOf(
   language: Language,
   words: readonly string[],
@@ -29,7 +37,7 @@ export function obstacleOf(
   return isForbidden ? 'permission' : undefined;
 }
 
-/** False if the runtime only tells about itself, or starts a script of `package.json`. */
+/** False if the runtime only prints its help or version, or starts a script of `package.json`. */
 export function runsProgram([file = '', ...words]: readonly string[]): boolean {
   const others = languageOf(file)?.idleOptions ?? [];
   const end = words.findIndex((word) => !word.startsWith('-'));
@@ -38,7 +46,10 @@ export function runsProgram([file = '', ...words]: readonly string[]): boolean {
     .some((word) => others.includes(word.split('=', 1)[0] ?? ''));
 }
 
-/** For a Python that ignores `PYTHONPATH` or `sitecustomize`: `python -Im pip` has `python -I` and `-m pip`. */
+/**
+ * Splits the command of an isolated Python, which ignores `PYTHONPATH` or `sitecustomize` because of `-I`, `-E` or
+ * `-S`. `python -Im pip` becomes `python -I` and `-m pip`.
+ */
 function splitIsolated(argv: readonly string[]): { options: string[]; program: string[] } | undefined {
   const [options, program] = [argv.slice(0, 1), argv.slice(1)];
   let flags = '';
@@ -56,7 +67,10 @@ function splitIsolated(argv: readonly string[]): { options: string[]; program: s
   return /[IES]/.test(flags) ? { options, program } : undefined;
 }
 
-/** Lets `isolated.py` load the preload into such a Python, under the same options, and then run its program. */
+/**
+ * Inserts the starter, `isolated.py`, into an isolated Python's command. The starter loads the preload and then runs
+ * the program.
+ */
 export function withStarter(
   file: string,
   argv: readonly string[],

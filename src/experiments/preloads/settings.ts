@@ -17,17 +17,17 @@ import { dirname } from 'node:path';
 import { LANGUAGES, type Language, PYTHON } from './languages.ts';
 
 export interface Settings {
-  /** The path of the core's socket. */
+  /** The path of the gate: the socket on which the `dsdebug` process (the core) receives reports. */
   readonly gate: string;
   /** The user who has made the gate's folder. */
   readonly owner: number;
   /** The folder in which launchers are kept. Empty if there is none. */
   readonly launchers: string;
-  /** Empty for the processes of the command. */
+  /** The name of the service that the process belongs to. Empty for the processes of the command. */
   readonly service: string;
 }
 
-/** A preload, and the code of its settings. */
+/** `home` is the installed folder of the preloads, and `code` is the `Settings` in hexadecimal (see `encode`). */
 export interface Preload {
   readonly home: string;
   readonly code: string;
@@ -35,8 +35,12 @@ export interface Preload {
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
+/** The path segment that precedes the encoded settings, by which a variable's entry is recognized as `dsdebug`'s. */
 export const BEFORE_CODE = '/.dsdebug/';
-/** Follows the code in a variable that a parent had left out. The child takes it out again, and sees what it was given. */
+/**
+ * A suffix of the code, which marks an entry that was restored after a parent dropped it. The child's preload removes
+ * such an entry again, so the program sees only the value that its parent gave it.
+ */
 export const PUT_BACK = '+';
 
 const { lstatSync } = fs;
@@ -57,7 +61,10 @@ export function codesIn(value: string): string[] {
     .map((rest) => rest.split(/[/:]/, 1)[0] ?? '');
 }
 
-/** Whether its core still runs. Anyone could make a folder of the same name after that, so the owner must match. */
+/**
+ * Whether the `dsdebug` that made this code still runs. The gate's folder must exist and have the right owner, because
+ * anyone could create a folder of that name afterward.
+ */
 export function isLive(code: string): boolean {
   const { gate, owner } = decode(code);
   try {
@@ -76,7 +83,10 @@ export function scriptOf(preload: Preload): string {
   return `${markOf(preload)}/../../node.cjs`;
 }
 
-/** Ours comes first: the program's own preloads see the functions that they would call, and no `sitecustomize` hides ours. */
+/**
+ * Adds the preload at the front of a variable's value. The program's own preloads then see the wrapped functions, and
+ * the program's `sitecustomize` cannot hide the preload's.
+ */
 export function withPreload(language: Language, value: string, preload: Preload): string {
   const own = withoutPreload(language, value, preload.home);
   return language.load(`${markOf(preload)}/../..`) + (own && language.separator + own);

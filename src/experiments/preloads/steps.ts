@@ -1,11 +1,14 @@
-/** Words the steps that move no data, and limits how many of them a run has. */
+/** Describes the steps that move no data, such as arming a timer or reading the clock, and limits their number. */
 
 import type { Event, EventFacts } from '../events/event.ts';
 import { TIMING_KINDS } from '../events/kinds.ts';
 import { wordsOf } from '../protocols/words.ts';
 import type { ReportOf } from './protocol.ts';
 
-/** Of the steps with one name and line in one process. A loop may read the clock a million times. */
+/**
+ * Only the first 100 steps with one name and source line in one process become events, because a loop may read the
+ * clock a million times.
+ */
 const STEPS_OF_LINE = 100;
 const MAX_WORDS_CHARS = 200;
 const SLEEPS = ['setTimeout', 'time.sleep', 'call_later', 'after time.Sleep'];
@@ -24,7 +27,7 @@ export function ofStep({ kind, name, detail }: Step): Pick<EventFacts, 'kind' | 
   };
 }
 
-/** Whether it arms a timer that fires once, or waits for one. */
+/** Whether an event arms a timer that fires once, or waits for such a timer. */
 export function isSleep({ kind, meaning }: Event): boolean {
   return kind.timing === 'stall' && SLEEPS.includes(meaning.head);
 }
@@ -39,7 +42,7 @@ export class StepLimit {
     this.#most = isWanted ? STEPS_OF_LINE : 0;
   }
 
-  /** Makes room for a fault that fires at the nth step. */
+  /** Raises the limit for a fault that fires at the nth step: `nth: 500` allows 600 steps. */
   reach(nth: number): void {
     this.#most = Math.max(this.#most, nth + STEPS_OF_LINE);
   }

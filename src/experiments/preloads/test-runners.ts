@@ -1,11 +1,16 @@
-/** Recognizes a test runner by its words. The core and the preload for Node.js share this file. */
+/**
+ * Recognizes a test runner by its command line. Both the `dsdebug` process and the preload for Node.js use this file.
+ */
 
 import type { RunnerLaunch, RunnerName } from '../events/runner-launch.ts';
 
-/** `I/N`. The first runner that sees it takes that share of its files, and keeps it from its tests. `shard.py` reads it too. */
+/**
+ * Holds a shard, such as `2/4`. The first runner that sees the variable runs that share of its files, and hides the
+ * variable from its tests. `shard.py` reads the variable too.
+ */
 export const SHARD_VARIABLE = 'DSDEBUG_SHARD';
 
-/** The ends of the paths of their programs. */
+/** How the path of each runner's script ends. */
 const SCRIPTS: readonly (readonly [RunnerName, RegExp])[] = [
   ['vitest', /\/(?:\.bin\/vitest|vitest\/vitest\.mjs)$/],
   ['jest', /\/(?:\.bin\/jest|jest(?:-cli)?\/bin\/jest(?:\.js)?)$/],
@@ -16,7 +21,7 @@ const SCRIPTS: readonly (readonly [RunnerName, RegExp])[] = [
 
 type Words = Pick<RunnerLaunch, 'runner' | 'program' | 'args'>;
 
-/** @param argv begins with the runtime @param options those of Node.js */
+/** @param argv begins with the runtime @param options the options of Node.js itself */
 export function nodeRunnerIn(argv: readonly string[], options: readonly string[]): Words | undefined {
   const [runtime = '', script = '', ...args] = argv;
   if (options.includes('--test'))

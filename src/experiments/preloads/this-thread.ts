@@ -1,4 +1,7 @@
-/** Reports what the thread of the core does itself, through the same modules as the preload for Node.js. */
+/**
+ * Turns the operations of the thread in which `dsdebug` itself runs into events, for tests that use the library. The
+ * modules of the preload for Node.js report by function calls here, and not over a socket.
+ */
 
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
@@ -20,9 +23,9 @@ export interface ThreadHost
   extends Pick<Shared, 'paths' | 'processes' | 'receivers'>,
     Pick<LocalCore, 'tasks' | 'launch' | 'onUnseen'> {
   onStarted(pid: number): void;
-  /** Told of each write to another machine, which is never held. */
+  /** Called for each write to another machine. Such a write is never held. */
   onRemote(address: string): void;
-  /** After this, nothing is reported. */
+  /** Called if handling a report throws. Nothing is reported afterward. */
   onProblem(error: unknown): void;
 }
 
@@ -61,12 +64,12 @@ export class ThisThread implements Source, AsyncDisposable {
     });
   }
 
-  /** Finds every source line, at a cost. */
+  /** Finds the source line of every operation, which is slow, until the result is disposed of. */
   trace(): Disposable {
     return { [Symbol.dispose]: this.#watch?.trace() ?? (() => {}) };
   }
 
-  /** Its host is told at once, since it matters whose work it was. */
+  /** Always empty. The host's `onUnseen` is called at once instead, while the responsible operation is known. */
   unseen(): [] {
     return [];
   }

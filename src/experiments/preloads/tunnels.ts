@@ -6,7 +6,7 @@ export interface Tunnel {
   /** A name or an IP address, without brackets. */
   readonly host: string;
   readonly port: number;
-  /** The word for it in `wire.log`. */
+  /** The verb that `wire.log` shows for the request. */
   readonly verb: 'CONNECT' | 'connect';
 }
 
@@ -24,15 +24,15 @@ export function httpTunnelOf({ words }: Message): Tunnel | undefined {
   const isConnect = method === 'CONNECT' && !target.startsWith('/');
   if (!isConnect && !ABSOLUTE.test(target)) return undefined;
   const url = URL.parse(isConnect ? `http://${target}` : target);
-  // What cannot be read is not known to be this machine.
+  // A target that cannot be parsed is treated as another machine.
   const host = url?.hostname.replace('[', '').replace(']', '') ?? 'unknown';
   const port = Number(url?.port || (SECURE.test(target) ? 443 : 80));
   return { host, port, verb: isConnect ? 'CONNECT' : 'connect' };
 }
 
-/** Follows the first bytes that a client sends. */
+/** Looks for a SOCKS handshake in the first bytes that a client sends. */
 export class SocksReader {
-  /** Undefined once it is clear what they are. */
+  /** The bytes so far. Undefined once the handshake is complete, or the bytes turn out not to be SOCKS. */
   #bytes: Buffer | undefined = Buffer.alloc(0);
 
   /** `login` stands for bytes that are a user's name and password. */
@@ -45,7 +45,9 @@ export class SocksReader {
   }
 }
 
-/** The version, the command 1, the port, the address and the user. SOCKS4a has the address `0.0.0.x`, and then a name. */
+/**
+ * Reads a SOCKS4 request: version, command 1, port, address and user. SOCKS4a has the address `0.0.0.x`, then a name.
+ */
 function readSocks4(bytes: Buffer): Tunnel | 'more' | undefined {
   if ((bytes[1] ?? 1) !== 1) return undefined;
   if (bytes.length < 9) return 'more';
@@ -57,7 +59,7 @@ function readSocks4(bytes: Buffer): Tunnel | 'more' | undefined {
   return { host: hasName ? (texts[1] ?? '') : bytes.subarray(4, 8).join('.'), port, verb: 'connect' };
 }
 
-/** The ways to log in, perhaps a login (RFC 1929), and the request (RFC 1928). */
+/** Reads a SOCKS5 handshake: the login methods, an optional login (RFC 1929), and the request (RFC 1928). */
 function readSocks5(bytes: Buffer): Tunnel | 'more' | 'login' | undefined {
   const after = (lengthAt: number): number => lengthAt + 1 + (bytes[lengthAt] ?? Infinity);
   let at = after(1);

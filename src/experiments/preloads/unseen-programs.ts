@@ -13,7 +13,7 @@ import { NOTE_PREFIX } from './protocol.ts';
 import { obstacleOf, runsProgram, STARTER } from './runtimes.ts';
 import { loadsPreload } from './settings.ts';
 
-/** Undefined if nothing keeps its preload from loading. */
+/** Says why a sampled process ran without its preload. Returns undefined if nothing kept the preload from loading. */
 export function whyUnloaded(sample: ProcessSample): UnseenProgram | undefined {
   const { file, argv, env, uid } = sample;
   const language = languageOf(file);

@@ -1,4 +1,7 @@
-/** Finds the links of a cluster that go around its taps, and that no partition therefore cuts. */
+/**
+ * Finds bypasses: connections in a cluster that do not pass a tap (the proxy in front of a port), so that no partition
+ * cuts them.
+ */
 
 import { listFirst } from '#common/shorten';
 import type { Groups } from '../faults/targets.ts';
@@ -13,19 +16,19 @@ interface Member {
   readonly name: string;
   /** Undefined for the command. */
   readonly group?: string;
-  /** It is slow, and holds up all taps. */
+  /** Lists the member's processes. This call is slow, and blocks all taps meanwhile. */
   pids(): readonly number[];
 }
 
 export interface WatchedCluster {
   readonly ports: readonly PortPair[];
-  /** Those from which the taps connect to the services. */
+  /** The local ports from which the taps connect to the services. */
   readonly localPorts: ReadonlySet<number>;
   /** The services, and the command while it runs. */
   members(): readonly Member[];
 }
 
-/** Peers may also talk in ways that no sample shows, as over Unix sockets. Their taps are silent then. */
+/** Warns of groups whose taps saw no peer. The peers may talk in a way that no sample shows, as over Unix sockets. */
 export function describeSilent(
   groups: Groups,
   services: readonly string[],
@@ -42,8 +45,9 @@ export function describeSilent(
 }
 
 /**
- * Samples the sockets. A short connection to a replica shows after it was closed, but no longer with its sender.
- * @returns a function that ends this, and gives sentences without a full stop
+ * Samples the machine's sockets each second. A short connection to a replica is still listed after it has closed, but
+ * without its sender.
+ * @returns a function that ends the sampling, and gives warnings without a full stop
  */
 export function watchBypasses(cluster: WatchedCluster): () => Promise<string[]> {
   if (process.platform !== 'linux')
@@ -55,12 +59,12 @@ export function watchBypasses(cluster: WatchedCluster): () => Promise<string[]> 
   const ownersNow = (): Map<string, Member> =>
     new Map(members.flatMap(({ member, pids }) => pids.flatMap(socketsOf).map((inode) => [inode, member])));
   const examined = new Set(['0']);
-  /** The links, by what to do about them. */
+  /** The bypassing links, grouped by the advice for them. */
   const found = new Map<string, Set<string>>();
   const note = (advice: string, link: string): void => void found.getOrInsert(advice, new Set()).add(link);
   const announce = (group: string | undefined, port: string): string =>
     `Let ${group} announce {{${port}}} to its peers and clients, and only listen on {{${port}.listen}}`;
-  /** Those from before the command, and those that a sample has seen open. */
+  /** The connections from before the command, and the connections that a sample has seen open. */
   const known = new Set<string>();
   const earlier = listSockets('tcp').then((rows) => rows.map(connectionOf));
   const sample = async (): Promise<void> => {

@@ -1,3 +1,5 @@
+/** Checks a system's description before anything starts: its commands, log names, taps, templates and faults. */
+
 import { UserError } from '#common/user-error';
 import { checkFault } from '../faults/check.ts';
 import { loadCompiler, matcherOf } from '../faults/matcher.ts';
@@ -49,7 +51,7 @@ export async function checkSystem(system: SystemSpec, canAskPorts: boolean = fal
   for (const fault of faults) checkFault(fault, system, groupsOf(system), compile);
 }
 
-/** Fills each template in once, with values that mean nothing. */
+/** Fills in each template once with dummy values, to find unknown names early. */
 function checkCluster(system: SystemSpec): void {
   const folders = { folder: '', shared: '' };
   const running = new Templates(system, { folders: { ...folders, run: '' }, portsOf: () => undefined });
@@ -64,7 +66,7 @@ function checkCluster(system: SystemSpec): void {
   }
   for (const step of ['command', ...STEPS] as const) {
     const [{ run = '', env } = {}, place] = [system[step], { what: `"${step}"` }];
-    // The file's variables are for all steps, so `setup` gets only those that it can know.
+    // The file's variables are shared by all steps, and may name values that `setup` cannot know, so `setup` is exempt.
     if (step !== 'setup') running.variables(env, place);
     (step === 'setup' ? new Templates(system, { folders }) : running).command(run, place);
   }

@@ -9,7 +9,7 @@ const MAX_SHOWN = 12;
 /** The short syntax of a published port: `[ADDRESS:]PUBLISHED:TARGET[/PROTOCOL]`. A variable may give its default. */
 const PUBLISHED = /(?:^|:|:?-)(\d{1,5})\}?:\d{1,5}(?:\/tcp)?$/;
 
-/** Undefined for any other file. */
+/** Returns the advice for a Compose file, or undefined for any other file. */
 export function adviceOnCompose(path: string, content: unknown): string | undefined {
   const entries = Object.entries(isObject(content) && isObject(content.services) ? content.services : {});
   if (!entries.some(([, service]) => isObject(service) && SERVICE_KEYS.some((key) => key in service)))

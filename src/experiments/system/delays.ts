@@ -1,4 +1,7 @@
-/** The delays of the current run. They end before any process gets a signal, so that no late operation is lost. */
+/**
+ * Tracks the delays (holds, pauses and the like) of the current run. All delays are ended before any process gets a
+ * signal, so that no held operation is lost.
+ */
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { nowMs } from '../clock.ts';
@@ -9,9 +12,9 @@ import type { Firing } from '../faults/firing.ts';
 import type { FileGuard } from '../preloads/guard/file-guard.ts';
 import { postponeWatchers } from '../processes/posix-tree.ts';
 
-/** For this long after a delay, its operation and the steps that follow may still be due. */
+/** A delay is recent for 250 ms after its end, since its operation and the steps that follow may still be due. */
 const RECENT_MS = 250;
-/** They count as done once no file was written for `quietMs`. */
+/** After the delays end, signals wait until no file has been written for 150 ms, but for 1,500 ms at most. */
 const CATCH_UP = { quietMs: 150, mostMs: 1_500, pollMs: 10 };
 
 export class Delays {
@@ -28,7 +31,7 @@ export class Delays {
     return this.#firings.some(({ endMs }) => endMs === undefined);
   }
 
-  /** Whether one is active, or has just ended. */
+  /** Whether a delay is active, or has just ended. */
   get areRecent(): boolean {
     return this.#firings.some(({ endMs = Infinity }) => endMs > nowMs() - RECENT_MS);
   }
@@ -39,12 +42,12 @@ export class Delays {
     );
   }
 
-  /** Whether the `until` of one has chosen this event. */
+  /** Whether the `until` of some fault has matched this event. */
   haveAwaited(event: Event): boolean {
     return this.#faults.some(({ awaited }) => awaited === event);
   }
 
-  /** Forgets the faults of the run before. */
+  /** Forgets the faults of the previous run. */
   beginRun(): void {
     this.#faults = [];
     this.#ending = undefined;
@@ -55,12 +58,14 @@ export class Delays {
     void fault.fired.then(() => this.#postponeWatchers());
   }
 
-  /** Ends those that have begun. Other faults may still fire. */
+  /** Ends the faults that have fired. Other faults may still fire. */
   release(): void {
     for (const fault of this.#faults) if (fault.firing) void fault.end();
   }
 
-  /** Ends them all, and lets no further fault fire. Resolves once signals may be sent, which is at once if none is recent. */
+  /**
+   * Ends all faults, and lets no further fault fire. Resolves once signals may be sent: at once, if no delay is recent.
+   */
   end(): Promise<void> {
     for (const fault of this.#faults) void fault.end();
     if (this.areRecent)

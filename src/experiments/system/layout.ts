@@ -1,4 +1,4 @@
-/** The ports and the folders of one start of a cluster. */
+/** Chooses the ports and the folders for one start of a cluster. */
 
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,7 +11,7 @@ import type { Workspace } from './workspace.ts';
 export interface PortPair {
   readonly service: string;
   readonly name: string;
-  /** Where others reach it, and where the replica listens. */
+  /** `tap` is the port at which others reach the replica, and `listen` is the port on which the replica listens. */
   readonly tap: number;
   readonly listen: number;
 }
@@ -45,7 +45,7 @@ export class Layout implements Disposable {
     });
   }
 
-  /** It is empty at the start, and keeps its data if the replica is killed. */
+  /** A replica's folder is empty at the start, and keeps its data if the replica is killed. */
   folderOf(replica: string): string {
     return this.#scratch.folder(replica);
   }

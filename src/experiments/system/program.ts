@@ -17,48 +17,51 @@ import { type Workspace, wordsOfCommand } from './workspace.ts';
 
 /** The exit status that `timeout` gives. */
 const TIMED_OUT = 124;
-/** The time that it gets to end, and so do the processes that it leaves running. */
+/** A program, and any process that it leaves running, gets 5 s to end before it is killed. */
 const GRACE_MS = 5_000;
-/** That time, once a process has shown that it does not end by itself. */
+/** The grace period drops to 1 s once a process of this experiment has had to be killed. */
 const SHORT_GRACE_MS = 1_000;
 
 export type ProgramEnding = Ending & Pick<RecordingManifest, 'timed_out' | 'hung_after_failure'>;
 
 export interface ProgramOptions {
-  /** What messages call it: `command`, `reset`. */
+  /** What messages call the program: `command`, `reset`. */
   readonly role: string;
   readonly log: string;
-  /** All its variables, if it runs beside a system. */
+  /** The program's whole environment, if it runs beside a system. */
   readonly env?: NodeJS.ProcessEnv;
-  /** Those of that system. They end before the program gets a signal. */
+  /** The delays of that system, which are ended before the program gets a signal. */
   readonly delays?: Delays;
   readonly timeoutMs?: number | undefined;
-  /** Gets its output. With it, the program also reads this process's input. */
+  /** Gets the program's output. If this is set, the program also reads this process's input. */
   readonly show?: Show | undefined;
   onLine?(line: string): void;
-  /** Called before it gets a signal for not ending by itself. */
+  /** Called before the program gets a signal for not ending by itself. */
   onGivingUp?(): void;
-  /** Called at its timeout. @returns whether it was asked to report what has happened so far, and to end */
+  /** Called at the timeout. @returns whether the program was asked to report what has happened so far, and to end */
   askForReport?(interrupt: () => void): boolean;
-  /** The time so far that does not count toward its timeout. */
+  /** The time so far that does not count toward the timeout, such as a first build. */
   excusedMs?(): number;
 }
 
 export interface Program extends Pick<RecordedProcess, 'has' | 'pids'> {
   readonly ended: Promise<ProgramEnding>;
-  /** Ends it as failed, since its test runner has reported a failure and hangs. */
+  /** Ends the program as failed, since its test runner has reported a failure and hangs. */
   endAsFailed(): void;
-  /** Ends what it left running, and saves the rest of its output. @returns whether anything was running */
+  /**
+   * Ends the processes that the program left running, and saves the rest of its output.
+   * @returns whether anything was running
+   */
   stop(): Promise<boolean>;
 }
 
-/** The variables of each process of a system, before its own. */
+/** The environment of every process of a system, before the process's own variables are added. */
 export function baseEnvironment(): NodeJS.ProcessEnv {
   // Python holds back its output in a pipe, so its lines would get late times.
   return { PYTHONUNBUFFERED: '1', ...process.env, ...uncachedVariables(process.env) };
 }
 
-/** @throws UserError if it cannot be started */
+/** @throws UserError if the program cannot be started */
 export async function startProgram(
   workspace: Workspace,
   command: CommandSpec,
@@ -125,7 +128,9 @@ export async function startProgram(
   };
 }
 
-/** Runs a step without which there is no run. @throws UserError if it fails, unless a signal ended it */
+/**
+ * Runs a step that a run depends on, such as `setup`. @throws UserError if the step fails, unless it was interrupted
+ */
 export async function runStep(
   workspace: Workspace,
   role: string,
@@ -144,7 +149,7 @@ export async function runStep(
   );
 }
 
-/** In a cluster it runs in the shared folder, without the variables that name a port or a run. */
+/** In a cluster, `setup` runs in the shared folder, without the variables that name a port or a run. */
 function inShared(setup: CommandSpec, { spec, shared }: Workspace): CommandSpec {
   if (shared === undefined) return setup;
   const [templates, place] = [

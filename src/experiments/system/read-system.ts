@@ -26,7 +26,10 @@ export function readSystemFile(path: string): SystemSpec {
   return specOf(parseSettings(systemSchema, path, text, KEYS), dirname(resolve(path)));
 }
 
-/** Its commands and paths start from the working directory. @throws UserError that names the key that is wrong */
+/**
+ * Reads a system whose commands and paths are relative to the working directory.
+ * @throws UserError that names the key that is wrong
+ */
 export function readSystemObject(given: unknown): SystemSpec {
   return specOf(parseValue(systemSchema, given, 'the system', KEYS), process.cwd());
 }

@@ -1,4 +1,7 @@
-/** Waits until a service that was started can be used. */
+/**
+ * Waits until a started service is ready. The sign of readiness is a text that the service prints, or a port that
+ * opens.
+ */
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { quoteLine } from '#common/safety/quote-line';
@@ -10,19 +13,19 @@ import { findListener } from '../taps/loopback.ts';
 import type { PortPair } from './layout.ts';
 import type { ServiceSpec } from './spec.ts';
 
-/** A service without a sign of readiness is taken for ready once its output pauses, or at the latest after `maxMs`. */
+/** A service without a sign of readiness counts as ready once its output pauses for 1 s, or after 5 s at the latest. */
 const PAUSE = { ms: 1_000, maxMs: 5_000 };
 const POLL_MS = 20;
-/** A daemon that cannot be found, such as a container, gets this long after its launcher has ended. */
+/** A daemon that cannot be found, such as a container, gets 1 s to show its sign after its launcher has ended. */
 const DAEMON_MS = 1_000;
-/** A sign is looked for in this much of the latest output. */
+/** The `ready` text is looked for in the last 262,144 characters of output. */
 const MAX_OUTPUT_CHARS = 256 * 1024;
 
 /** The process of the service. */
 export interface Starting {
-  /** Undefined while it runs. */
+  /** Undefined while the process runs. */
   ending(): Ending | undefined;
-  /** Whether it has ended and is known to have left no process. */
+  /** Whether the process has ended and is known to have left no other process. */
   isGone(): boolean;
   readonly timeoutMs: number;
 }
@@ -31,7 +34,7 @@ export class Readiness {
   readonly #spec: ServiceSpec;
   readonly #interruption: Interruption;
   readonly #process: Starting;
-  /** Kept only until the service is ready. */
+  /** The service's output, which is kept only until the service is ready. */
   #output: string | undefined = '';
   #lastLine = '';
   #lastOutputMs = 0;
@@ -67,7 +70,7 @@ export class Readiness {
     else if (ready === undefined && !tap && !replica) await this.#waitForPause();
   }
 
-  /** @returns the address at which the port behind its tap is open; undefined after an interruption */
+  /** @returns the address at which the port behind the service's tap is open, or undefined after an interruption */
   waitForPort(port: number): Promise<string | undefined> {
     const { name, tap } = this.#spec;
     return this.#waitFor(`open port ${port}${tap?.toPort ? '' : ' (its $PORT)'}`, async () => {
@@ -106,7 +109,7 @@ export class Readiness {
       throw new UserError(`service ${this.#spec.name} failed before it was ready.`);
   }
 
-  /** Undefined after an interruption. */
+  /** Polls `look` until it finds the sign. Returns undefined after an interruption. */
   async #waitFor<Sign>(what: string, look: () => Sign | Promise<Sign>): Promise<Sign | undefined> {
     const [{ signal }, { timeoutMs }] = [this.#interruption, this.#process];
     const untilMs = performance.now() + timeoutMs;

@@ -1,4 +1,6 @@
-/** The keys of a system file. */
+/**
+ * The schema of a system file: the YAML file that describes the services, commands and faults of a system under test.
+ */
 
 import * as z from 'zod';
 import { ACTION_NAMES } from '#common/fault';

@@ -5,12 +5,15 @@ import { chmodSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { WatchedFolder } from '../machine/watched-folder.ts';
 
-/** A server that refuses to run as root, such as PostgreSQL, is started as another user, who must be able to write. As in `/tmp`, nobody can then replace another's files. */
+/**
+ * Under root, the folders are writable for all, because a server such as PostgreSQL refuses to run as root and is
+ * started as another user. As in `/tmp`, the sticky bit keeps users from replacing each other's files.
+ */
 const IS_ROOT = process.getuid?.() === 0;
 
 export class Scratch implements Disposable {
   readonly #root = new WatchedFolder();
-  /** Others can enter the root if we are root, but cannot list it to learn this name. */
+  /** Under root, other users can enter the parent folder, but cannot list it to learn this random name. */
   readonly path: string = join(this.#root.path, randomUUID().slice(0, 8));
 
   constructor() {
@@ -18,7 +21,7 @@ export class Scratch implements Disposable {
     this.folder('');
   }
 
-  /** Creates a folder in it, if that is missing. */
+  /** Returns a subfolder, and creates it if it is missing. */
   folder(name: string): string {
     const path = join(this.path, name);
     if (mkdirSync(path, { recursive: true }) !== undefined && IS_ROOT) chmodSync(path, 0o1777);

@@ -1,4 +1,7 @@
-/** A named process that runs beside the command, with its tap. */
+/**
+ * Starts, stops and injects faults into one service: a named process that runs beside the test's command. A service may
+ * have taps, which are proxies in front of its ports that record messages and let faults act on them.
+ */
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { errorMessage } from '#common/errors';
@@ -23,9 +26,12 @@ import { HOST } from './templates.ts';
 import { instanceVariable } from './variables.ts';
 import type { Workspace } from './workspace.ts';
 
-/** The wait for the exit of a process that may belong to another user, and so cannot be ended. */
+/** Stopping waits at most 1 s for the exit, since a process of another user cannot be ended. */
 const EXIT_MS = 1_000;
-/** Enough to free shared memory. A leader would wait for seconds to hand over to peers that are stopping too. */
+/**
+ * A replica gets 300 ms to shut down, which is enough to free shared memory. Given longer, a leader would wait for
+ * seconds to hand over to peers that are stopping too.
+ */
 const REPLICA_STOP_MS = 300;
 
 /** What the services of a system share. */
@@ -34,9 +40,9 @@ export interface ServiceHost {
   readonly journal: Journal;
   readonly wire: Wire;
   readonly nameClient: NameClient;
-  /** Undefined unless it is a cluster. */
+  /** Undefined unless the system is a cluster. */
   readonly layout: Layout | undefined;
-  /** How long it may take to get ready. */
+  /** How long a service may take to get ready. */
   readonly readyTimeoutMs: number;
   /** Adds the variables of the system and its sources. */
   extend(launch: Launch): Launch;
@@ -47,12 +53,12 @@ export class Service implements ServiceTarget {
   readonly origin: 'service' | 'server';
   /** The replicas of one service start together. */
   readonly group: string;
-  /** Its state, for the manifest. Undefined until it is started, and for a server that is only tapped. */
+  /** The service's state, for the manifest. Undefined before the start, and for a server that is only tapped. */
   record: ServiceRecord | undefined;
   readonly #spec: ServiceSpec;
   readonly #host: ServiceHost;
   readonly #log: OutputLog;
-  /** By their names: `db`, or for a replica `etcd1.peer`. */
+  /** The taps, by name: `db`, or for a replica `etcd1.peer`. */
   readonly #taps = new Map<string, Tap>();
   readonly #ports: readonly PortPair[];
   #readiness: Readiness | undefined;
@@ -82,7 +88,7 @@ export class Service implements ServiceTarget {
     return Array.from(this.#taps, ([name, { port }]) => ({ name, port }));
   }
 
-  /** A daemon counts if it still has the mark of the command that started it. */
+  /** A daemon counts as running if it still carries the marker of the command that started it. */
   isReachable(): boolean {
     return !this.#isStopping && this.#process?.isRunning() === true;
   }
@@ -95,12 +101,14 @@ export class Service implements ServiceTarget {
     return this.#process?.pids() ?? [];
   }
 
-  /** Whether a process is one of its own. */
+  /** Whether a process belongs to this service. */
   has(owner: Owner): boolean {
     return this.#process?.has(owner) === true;
   }
 
-  /** @throws UserError if another process has a port that it needs, or none has that of a server that is only tapped */
+  /**
+   * @throws UserError if a port that the service needs is taken, or if a server that is only tapped is not listening
+   */
   async checkPorts(): Promise<void> {
     const { name, command, ready, tap } = this.#spec;
     const needed = command === undefined ? [tap?.port] : [tap?.port, tap?.toPort, ready];
@@ -115,7 +123,11 @@ export class Service implements ServiceTarget {
       );
   }
 
-  /** @returns a function that waits until it is ready, and opens its tap. Both throw UserError if they fail. */
+  /**
+   * Starts the service.
+   * @returns a function that waits until the service is ready, and then opens its tap
+   * @throws UserError if the start fails. The returned function throws it if the service does not get ready.
+   */
   async launch(): Promise<() => Promise<void>> {
     const { name, command, tap, ready } = this.#spec;
     const port = tap && (tap.toPort ?? (await freePort()));
@@ -141,12 +153,12 @@ export class Service implements ServiceTarget {
     };
   }
 
-  /** Lets the connections to its tap arrive. */
+  /** Waits until pending connections to the service's taps have arrived. */
   async drain(): Promise<void> {
     await Promise.all(this.#taps.values().map((tap) => tap.drain()));
   }
 
-  /** Ends it and all that it started. */
+  /** Ends the service and all processes that it started. */
   async stop(): Promise<void> {
     this.#isStopping = true;
     this.#refuse();
@@ -207,7 +219,7 @@ export class Service implements ServiceTarget {
     this.#host.workspace.recording.begin();
   }
 
-  /** Whether its data is thrown away, so that it need not shut down in order. */
+  /** Whether the service's data is thrown away, so that it needs no orderly shutdown. */
   get #isDisposable(): boolean {
     return this.#spec.replica !== undefined && this.#spec.stopTimeoutMs === undefined;
   }
@@ -222,11 +234,11 @@ export class Service implements ServiceTarget {
     this.record = this.#isStopping ? { ...ended, stopped: true } : ended;
     if (this.#isStopping) return;
     const hasFailed = ending.exit_status !== 0;
-    // One that exits with 0 may have left a daemon.
+    // A command that exits with 0 may have left a daemon, so its taps stay open.
     if (hasFailed) this.#refuse();
     const isDaemon = !hasFailed && this.isReachable();
     const event = `service ${name} ${isDaemon ? 'goes on as a daemon' : describeEnding(ending)}`;
-    // One that ends by design, as a migration does, would be announced in every run.
+    // A clean exit is not announced with `say`, since a migration, for example, ends in every run.
     if (!isDaemon)
       this.#host.workspace.recording[hasFailed ? 'say' : 'report'](event + this.#readiness?.lastWords);
     this.#log.note(`${hasFailed ? 'ERROR' : 'INFO'} dsdebug: ${event}`);

@@ -4,15 +4,15 @@ import type { Action } from '#common/fault';
 import type { Fault } from '../faults/actions.ts';
 
 export const MAX_PORT = 65_535;
-/** The name of a service is also that of a file, and a value in a list of attributes. */
+/** A service's name is restricted, because it is also a file name and a value in a list of attributes. */
 export const SERVICE_NAME = /^\w[\w.-]{0,63}$/;
 export const STOP_TIMEOUT_MS = 10_000;
 const TAP_OFFSET = 10_000;
 
 export interface TapSpec {
-  /** 0 for a free one. */
+  /** The port on which the tap listens, or 0 for any free port. */
   readonly port: number;
-  /** The port of a server that listens by itself. Without it, the service gets a free one in `$PORT`. */
+  /** The port of a server that chooses its own port. If this is undefined, the service gets a free port in `$PORT`. */
   readonly toPort: number | undefined;
 }
 
@@ -26,14 +26,16 @@ export interface ServiceSpec extends Setting {
   readonly name: string;
   /** A line for the shell. Undefined for a server that is only tapped. */
   readonly command: string | undefined;
-  /** A port on this machine that accepts connections once it is ready, or a text or `/regex/` that it then prints. */
+  /**
+   * The sign that the service is ready: a local port that accepts connections, or a text or `/regex/` that it prints.
+   */
   readonly ready: number | string | undefined;
   readonly tap: TapSpec | undefined;
-  /** Set if it has `ports`. `group` is its name in the system file, and `index` counts from 1. */
+  /** Set if the service has `ports`. `group` is the service's name in the system file, and `index` counts from 1. */
   readonly replica?:
     | { readonly group: string; readonly index: number; readonly ports: readonly string[] }
     | undefined;
-  /** How long it may take to shut down before it is killed. */
+  /** How long the service may take to shut down before it is killed. */
   readonly stopTimeoutMs?: number | undefined;
 }
 
@@ -46,16 +48,18 @@ export interface CommandSpec extends Setting {
 export const STEPS = ['setup', 'reset', 'check'] as const;
 
 export interface SystemSpec extends Partial<Record<(typeof STEPS)[number], CommandSpec | undefined>> {
-  /** In the order in which they start. */
+  /** The services, in the order in which they start. */
   readonly services: readonly ServiceSpec[];
   readonly command: CommandSpec | undefined;
-  /** The folder of its file. */
+  /** The folder of the system file. */
   readonly home?: string | undefined;
-  /** The variables of the file, which also a command or a service from the command line gets. */
+  /** The variables of the system file. A command or a service from the command line gets them too. */
   readonly env?: Setting['env'];
   /** Whether the services are restarted for each run. */
   readonly fresh: boolean;
-  /** Whether its Node.js and Python programs get the preloads, and its Go tests the gates. Undefined if its user has not said. */
+  /**
+   * Whether Node.js and Python programs get the preloads, and Go tests the gates. Undefined if the user has not said.
+   */
   readonly instrument: boolean | undefined;
   readonly faults: readonly Fault[];
   /** Absolute paths of log files. */

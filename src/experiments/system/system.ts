@@ -1,4 +1,8 @@
-/** The running services, with the sources of their events and the receiver of their telemetry. Two systems share nothing. */
+/**
+ * Runs a system under test: starts and stops its services, launches commands beside them, and owns the sources of
+ * events (taps, preloads and Go gates) and the receiver of telemetry. Two systems share nothing. A cluster is a system
+ * whose services have `ports`, which are chosen anew for each start.
+ */
 
 import { distinct } from '#common/collections';
 import { untilOf } from '#common/fault';
@@ -42,6 +46,10 @@ import { exporterVariables, exporterWarnings } from './variables.ts';
 import type { Workspace } from './workspace.ts';
 
 const FOLLOW_MS = 50;
+/**
+ * A cluster that has started before gets 4 times its slowest start for the first try, and at least 15 s, within the
+ * ready timeout. After a start of 5 s, the cluster is restarted if it is not ready in 20 s.
+ */
 const PATIENCE = { factor: 4, minMs: 15_000 };
 
 export class System implements FaultHost, AsyncDisposable {
@@ -53,7 +61,7 @@ export class System implements FaultHost, AsyncDisposable {
   guard: FileGuard | undefined;
   services: readonly Service[] = [];
   leaders: Leaders | undefined;
-  /** What makes a program send its telemetry here. */
+  /** The environment variables that make a program send its telemetry to this system's receiver. */
   variables: Readonly<Record<string, string>> = {};
   readonly #wire: Wire;
   readonly #receiver: Receiver;
@@ -67,7 +75,7 @@ export class System implements FaultHost, AsyncDisposable {
     nameListener: async (port) => this.#nameOf(await findOwner({ local: port, remote: 0 })),
   });
   #layout: Layout | undefined;
-  /** Ends what belongs to one start of a cluster. */
+  /** The resources that belong to one start of a cluster. */
   #ofStart = new DisposableStack();
   #sources: readonly Source[] = [];
   #onLaunch: ((role: string) => void) | undefined;
@@ -75,7 +83,7 @@ export class System implements FaultHost, AsyncDisposable {
   #stoppingAt: string | undefined;
   #stopped: Promise<void> | undefined;
 
-  /** Starts nothing yet. Its owner disposes of it also if `start` fails, and its `outcome` then tells why. */
+  /** Starts nothing yet. The owner must dispose of the system even if `start` fails, and `outcome` then tells why. */
   constructor(workspace: Workspace, sight: Sight = 'usual') {
     const { recording, spec, logs } = workspace;
     this.workspace = workspace;
@@ -101,7 +109,7 @@ export class System implements FaultHost, AsyncDisposable {
     return this.#processes.runners;
   }
 
-  /** Those that the preloads have seen in this run. */
+  /** The ports and socket paths that the preloads have seen in this run. */
   get addresses(): ReadonlySet<string> {
     return new Set(this.#receivers.addresses);
   }
@@ -114,7 +122,7 @@ export class System implements FaultHost, AsyncDisposable {
     return distinct(this.#sources.flatMap(({ kinds }) => kinds));
   }
 
-  /** What the manifest says about all but the command. */
+  /** What the manifest says about everything but the command. */
   get outcome(): ProcessOutcomes {
     const { interruption, recording } = this.workspace;
     const services = this.services.flatMap(({ record }) => record ?? []);
@@ -126,7 +134,10 @@ export class System implements FaultHost, AsyncDisposable {
     };
   }
 
-  /** Starts each service once the one before it is ready. A cluster gets a second try. @throws UserError if a port is taken, or one does not get ready */
+  /**
+   * Starts each service once the previous service is ready. A cluster gets a second try.
+   * @throws UserError if a port is taken, or a service does not get ready
+   */
   async start(): Promise<void> {
     const { recording, interruption, otlp, spec, originals, starts } = this.workspace;
     // A cluster that has formed before does not get the whole time for its first try.
@@ -257,7 +268,10 @@ export class System implements FaultHost, AsyncDisposable {
     });
   }
 
-  /** @returns a function that ends this, tells the user of the links that go around the taps of a cluster, and gives those sentences */
+  /**
+   * Watches for links that go around the taps of a cluster.
+   * @returns a function that ends the watch, shows the warnings to the user, and returns them
+   */
   watchBypasses(): () => Promise<string[]> {
     if (this.#layout === undefined) return async () => [];
     const end = watchBypasses({
@@ -285,7 +299,7 @@ export class System implements FaultHost, AsyncDisposable {
     return this.#receiver.settle(isLast);
   }
 
-  /** Lets the connections to the taps arrive, and saves all that is held back. */
+  /** Waits until pending connections to the taps have arrived, and writes out all buffered output. */
   async drain(): Promise<void> {
     await Promise.all(this.services.map((service) => service.drain()));
     this.workspace.recording.flush();
@@ -396,7 +410,7 @@ export class System implements FaultHost, AsyncDisposable {
     return launch;
   }
 
-  /** One that is not found has its address. */
+  /** Names the client of a tap after its process, or by its address if the process is not found. */
   async #nameClient({ remoteAddress, remotePort = 0, localPort = 0 }: Client): Promise<string> {
     return (
       this.#nameOf(await findOwner({ local: remotePort, remote: localPort })) ??
@@ -404,7 +418,7 @@ export class System implements FaultHost, AsyncDisposable {
     );
   }
 
-  /** A service has its name, and any other process that of its program. */
+  /** Names a process after its service, or else after its program. */
   #nameOf(owner: Owner | undefined): string | undefined {
     if (owner === undefined) return undefined;
     if (owner.pid === process.pid) return this.workspace.logs.command;
@@ -412,7 +426,7 @@ export class System implements FaultHost, AsyncDisposable {
       this.#processes.nameOf(owner.pid) ?? this.services.find((service) => service.has(owner))?.name;
     if (known !== undefined) return known;
     const name = programName(owner.command);
-    // The worker of a test runner says less than the command that started it.
+    // A test runner's worker gets the name of the command that started it, which says more.
     if (name !== UNNAMED && !programWord(owner.command).includes('node_modules')) return name;
     const [, log] = this.#programs.entries().find(([program]) => program.has(owner)) ?? [];
     return log ?? (name === UNNAMED ? undefined : name);

@@ -19,11 +19,11 @@ export interface Values {
   onUse?(name: string): void;
 }
 
-/** Where a text stands. */
+/** Where in the system file a text stands. */
 interface Place {
   /** For messages: `service etcd`. */
   readonly what: string;
-  /** The service whose text it is. */
+  /** The service that the text belongs to. */
   readonly service?: ServiceSpec | undefined;
 }
 
@@ -54,7 +54,7 @@ export class Templates {
   /** @param quote gets a value, and the text before it */
   #fill(text: string, { what, service }: Place, quote: (value: string, before: string) => string): string {
     const refuse = (problem: string): UserError => new UserError(`${what}: ${problem}`);
-    // Texts have the even positions, and names the odd ones.
+    // After the split, literal texts are at even indexes and template names at odd indexes.
     const parts = text.split(TEMPLATE).map((part, i) => (i % 2 === 0 ? part : part.trim()));
     let filled = '';
     const add = (some: readonly string[], subject: ServiceSpec | undefined): void => {
@@ -129,7 +129,7 @@ export class Templates {
   }
 }
 
-/** A folder may have spaces or quotes in its name. How to write those depends on the quotes that are open before it. */
+/** Quotes a value, such as a folder with spaces, for the shell. The form depends on which quote is open in `before`. */
 function escapeForShell(value: string, before: string): string {
   if (/^[\w./:-]*$/.test(value)) return value;
   if (process.platform === 'win32') return before.split('"').length % 2 === 0 ? value : `"${value}"`;

@@ -1,4 +1,7 @@
-/** Build tools replay the result of a test that passed before. Such a run shows nothing. */
+/**
+ * Detects and prevents cached test results. Build tools replay the result of a test that passed before, and such a run
+ * shows nothing.
+ */
 
 import { readGoSettings } from '../preloads/go/settings.ts';
 
@@ -16,7 +19,7 @@ export function isReplayedResult(line: string): boolean {
   return REPLAYED.some((pattern) => pattern.test(line));
 }
 
-/** The variable that makes `go test` run its tests. Other commands of Go ignore the flag. */
+/** Adds `-count=1` to `GOFLAGS`, which makes `go test` really run its tests. Other Go commands ignore the flag. */
 export function uncachedVariables(env: NodeJS.ProcessEnv): Record<string, string> {
   const flags = env.GOFLAGS || readGoSettings(env).flags;
   return flags.includes('-count') ? {} : { GOFLAGS: `${flags} -count=1`.trim() };

@@ -19,9 +19,9 @@ export class UnseenConnections {
   /** The processes of the run that listen. */
   readonly servers = new Set<number>();
   readonly #isSeen: IsSeen;
-  /** The ports on which they do. */
+  /** The ports on which those processes listen. */
   readonly #ports = new Set<number>();
-  /** Those from before the run, and those whose sender is known. */
+  /** The connections from before the run, and the connections whose sender is known. */
   readonly #known = new Set(listSocketsNow().map(connectionOf));
   readonly #open = new Map<string, UnseenConnection & { localPort: number }>();
 
@@ -48,16 +48,20 @@ export class UnseenConnections {
     }
   }
 
-  /** Those that a sample found open. A preload reports a connection just after it is made, so each is checked again. */
+  /**
+   * The unrecorded connections that a sample found open. Each is checked again, because a preload reports a connection
+   * only just after it is made.
+   */
   get sampled(): UnseenConnection[] {
     const unseen = [...this.#open.values()].filter(({ localPort, port }) => !this.#isSeen(localPort, port));
     return unseen.map(({ from, port }) => ({ from, port }));
   }
 
   /**
-   * Those that came and went between two samples. The kernel lists them for a minute, but without their sender. So only
-   * those to a server of the run count, and only if the run had a program that can have made them.
-   * @param senders the names of those programs
+   * Finds the connections that opened and closed between two samples. The kernel lists them for a minute, but without
+   * their sender. So a connection counts only if it went to a server of the run, and a program of the run may have made
+   * it.
+   * @param senders the names of the programs that may have made such a connection
    */
   findShort(senders: readonly string[]): UnseenConnection[] {
     const names = [...new Set(senders)];
@@ -72,7 +76,7 @@ export class UnseenConnections {
   }
 }
 
-/** The same for both ends of a connection. */
+/** An id that is the same for both ends of a connection. */
 export function connectionOf({ localPort, remotePort }: SocketRow): string {
   return [localPort, remotePort].sort().join();
 }

@@ -21,13 +21,17 @@ export const ALL_SEEN: OutOfSight = { unseen: [], programs: [] };
 export interface WatchedSystem {
   readonly sources: readonly Source[];
   pids(): readonly number[];
-  /** Undefined for one that has only the name of its program. */
+  /** Undefined for a process that is known only by the name of its program. */
   nameOf(pid: number): string | undefined;
   /** Whether a tap or the receiver of telemetry has this port. */
   isOurs(port: number): boolean;
 }
 
-/** Samples `/proc`, so on other systems it finds only what the sources know. @returns a function that ends this */
+/**
+ * Samples processes every 2 ms and sockets every 25 ms through `/proc`. Without Linux, only what the sources know is
+ * found.
+ * @returns a function that ends the sampling, and gives the result
+ */
 export function watchUnseen({ sources, pids, nameOf, isOurs }: WatchedSystem): () => OutOfSight {
   const programs: ProcessSample[] = [];
   if (process.platform !== 'linux')
@@ -43,7 +47,7 @@ export function watchUnseen({ sources, pids, nameOf, isOurs }: WatchedSystem): (
   );
   const senderOf = (pid: number): string =>
     nameOf(pid) ?? nameOfSample(programs.findLast((one) => one.pid === pid));
-  // A sample may take longer than the interval, and the run must go on between two.
+  // The timer restarts after each sample, since a sample may outlast the interval and the run must go on in between.
   const every = (ms: number, sample: () => void): NodeJS.Timeout => {
     const timer = setTimeout(() => {
       sample();

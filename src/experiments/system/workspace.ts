@@ -1,4 +1,7 @@
-/** What stays the same while the services of an experiment are started and stopped. */
+/**
+ * The workspace holds what lasts for a whole experiment, while its services are started and stopped: the recording, the
+ * shared folders, and what earlier runs have shown. A slot is room for one run beside others.
+ */
 
 import { availableParallelism } from 'node:os';
 import { removeAbandoned } from '#common/temporary-folder';
@@ -28,7 +31,7 @@ export interface WorkspaceSettings {
   say(message: string): void;
   /** Gets the address for OTLP, each time that a system starts. */
   onListening?(endpoint: string): void;
-  /** Makes those that each system has beside its taps and preloads. */
+  /** Creates further sources of events for each system, beside its taps and preloads. */
   newSources?(): Source[];
 }
 
@@ -48,7 +51,7 @@ export interface Workspace extends Pick<WorkspaceSettings, 'otlp' | 'onListening
   readonly stops: { wasForced?: boolean };
   /** The longest that a test runner has been silent between its summary and its end. */
   readonly cleanUps: { longestMs?: number };
-  /** The names of the logs. The check writes into that of the command, since its failure is the run's. */
+  /** The names of the logs. The check writes into the command's log, since a failed check fails the run. */
   readonly logs: Readonly<Record<'command' | 'setup' | 'reset', string>>;
 }
 
@@ -85,16 +88,22 @@ export function openWorkspace(spec: SystemSpec, settings: WorkspaceSettings): Wo
   };
 }
 
-/** How many runs can go side by side. That takes a cluster in which no port and no followed file is fixed. */
+/**
+ * How many runs can go side by side. More than one needs a cluster without a fixed port, a followed file or a `reset`.
+ */
 export function slotsOf({ spec, otlp }: Workspace): number {
   const isFixed = spec.services.some(({ tap, ready }) => tap !== undefined || typeof ready === 'number');
   // Runs would undo each other's data with a `reset`.
   const isShared = isFixed || spec.follow.length > 0 || spec.reset !== undefined || Boolean(otlp?.port);
-  // A cluster mostly waits, so a core can have two. All their messages pass one thread, which sets the limit.
+  // A cluster mostly waits, so each core can run two: 4 on two cores. The limit is 8, since one thread passes all
+  // messages.
   return isCluster(spec) && !isShared ? Math.min(MAX_SLOTS, 2 * availableParallelism()) : 1;
 }
 
-/** The most runs of a lone command that may go side by side, if its plain runs share nothing. Only preloads can show that. */
+/**
+ * The most runs of a command without services that may go side by side, provided that its runs share nothing. Only the
+ * preloads can show what runs share.
+ */
 export function mostSlotsOf({ spec }: Workspace): number {
   const isAlone = spec.services.length + spec.follow.length === 0 && !spec.reset && !spec.check;
   return isAlone && spec.instrument ? Math.min(MAX_SLOTS, 2 * availableParallelism()) : 1;

@@ -1,4 +1,4 @@
-/** Finds the fault that repeats an earlier one in runs where that one misses. */
+/** Suggests a fault that repeats an earlier fault, for later runs in which the earlier fault misses its message. */
 
 import { distinct, soleItem } from '#common/collections';
 import { type MessageRecord, settingsOf } from '#formats/files/recording-manifest';
@@ -8,18 +8,21 @@ import { sharedStart } from './heads.ts';
 import { changeOf, type EarlierFault, hasSameEnds, nameOf } from './same-fault.ts';
 import type { FaultedRun } from './trial.ts';
 
-/** The earlier fault, narrowed to the sender and receiver that it hit. Undefined if that would change its count. */
+/**
+ * Narrows the earlier fault to the sender and receiver that it hit. Returns undefined if `nth` is above 1, because
+ * narrowing would change which match is the nth.
+ */
 export function narrowed({ fault }: EarlierFault, message: MessageRecord): Fault | undefined {
   if ((fault.nth ?? 1) > 1) return undefined;
   const ends = Object.entries({ from: message.from, to: message.to });
-  // An address will not be the same again.
+  // An end that is known only by its address is left out, since its port differs in each run.
   const named = ends.filter(([, end]) => end !== undefined && nameOf(end) === end);
   return { ...settingsOf(fault), ...Object.fromEntries(named) };
 }
 
 /**
- * The earlier fault with the `on` of the message that has replaced its own. It is tried on the messages of each run, so
- * that it is one that will count. Undefined if there is none.
+ * Returns the earlier fault with an `on` for the message that a fix has put in place of the old message. Each candidate
+ * is checked against the messages of every later run. Returns undefined if no candidate fits them all.
  */
 export async function redirected(old: EarlierFault, runs: readonly FaultedRun[]): Promise<Fault | undefined> {
   const hit = old.firings.flatMap(({ message }) => message ?? []);
@@ -50,7 +53,7 @@ export async function redirected(old: EarlierFault, runs: readonly FaultedRun[])
             isAt(at, message) &&
             matches(message.text, () => message),
         );
-        // Equal messages are listed once, so any of the first few may be the nth.
+        // Equal messages are listed once, so any of the first `nth` listed messages may be the nth that was sent.
         return matched.length > 0 && matched.slice(0, nth).every(isSuccessor);
       });
       if (isRight) return fault;

@@ -1,4 +1,7 @@
-/** Names the failure of a command: its first failed test, or else the line with which it failed. */
+/**
+ * Names the failure of a command: its first failed test, or else the line with which it failed. A failure's kind is its
+ * text with `#` for each word that has a digit, so that the same failure is recognized in another run.
+ */
 
 import { isWordedAsFailure } from '#catalog/signals/failure-words';
 import { hasRun, hasTests } from '#catalog/tests/results';
@@ -13,9 +16,9 @@ import { type ReportedFailure, reportedFailures, resultsOf, tallyOf } from './re
 import { timeoutIn } from './timeouts.ts';
 
 const MAX_USUAL_KINDS = 20_000;
-/** If no line is worded as a failure, this many at the end are quoted. */
+/** If no line is worded as a failure, the last 3 lines that passing runs do not print are quoted. */
 const LAST_LINES = 3;
-/** An exception with its message, or a failed assertion. It says more than the name of the test or a count. */
+/** An exception with its message, or a failed assertion. Such a line says more than a test's name or a count. */
 const EXPLANATION =
   /(?:Error|Exception)\b.{0,40}: \S|\bassert(?:ion)?\b.{0,200}\b(?:failed|==)|\bexpected\b|\bpanic|^E {3}/;
 
@@ -25,7 +28,7 @@ export interface Judgment extends Pick<Run, 'failure' | 'failedTests' | 'tally' 
   readonly stored?: FailureRecord;
 }
 
-/** Whether two runs failed in the same way, whether or not a search has named the failure of one. */
+/** Whether two runs failed in the same way, even if only one run's failure was named with `--fails-with`. */
 export function isSameFailure(a: FailureRecord, b: FailureRecord): boolean {
   const named = a.named ?? b.named;
   return (
@@ -40,7 +43,7 @@ export class FailureReader {
   readonly #failsWith: string | undefined;
   /** The kinds of the lines that passing runs print too. */
   readonly #usual = new Set<string>();
-  /** Those among them that had the wanted text, such as the title of a test. */
+  /** The kinds of those usual lines that contain the `failsWith` text, such as the title of a test. */
   readonly #usualWithText = new Set<string>();
 
   /** @param failsWith the text of the only failure that is of interest */
@@ -49,10 +52,11 @@ export class FailureReader {
   }
 
   /**
+   * Judges one run, and remembers the lines of a run that passed.
    * @param output what the command and its check printed
-   * @param stoppedAt the first line after the command was told to end, if it was
-   * @param messages those with which some tests are known to have failed
-   * @returns also what the manifest keeps of the failure
+   * @param stoppedAt the index of the first line after the command was told to end, if it was
+   * @param messages the known failure messages, by test name
+   * @returns the judgment, with what the manifest keeps of the failure
    */
   judge(
     output: readonly string[],
@@ -154,10 +158,10 @@ export class FailureReader {
 }
 
 function readReported({ name, message, isTest, hang }: ReportedFailure): Reading {
-  // The place of an assertion tells it from another with the same words.
+  // The file and line of an assertion tell it from another assertion with the same words.
   const place = /^[\w.-]{1,100}:\d+/.exec(message)?.[0] ?? '';
   const timeout = hang ? { isTimeout: hang.isTimeout } : timeoutIn(message);
-  // Go prints that place for each call of `t.Fatal`, whose words often have the values of a loop.
+  // Go prints a place for each `t.Fatal`, whose words often vary with a loop's values, so those words are left out.
   const words = place.includes('.go:') && !hang ? (timeout.isTimeout ? 'timeout' : '') : kindOf(message);
   return {
     line: quoteLine(`${name}: ${message}${hang?.detail ?? ''}`),

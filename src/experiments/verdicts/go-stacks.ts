@@ -5,29 +5,29 @@ import { distinct } from '#common/collections';
 
 const HANG = /^(?:panic: test timed out|fatal error: all goroutines are asleep)/;
 const CRASH = /^(?:panic|fatal error): /;
-/** The gate prints this before it ends tests that can do nothing more. */
+/** The code that `dsdebug` adds to a Go test binary prints this line before it ends deadlocked tests. */
 const DEADLOCK = 'dsdebug: all goroutines are blocked';
 const HEAD = /^goroutine \d{1,20} (?:gp=[^[]{1,80})?\[([^\],]{1,60})/;
 const PLACE = /^\t(.{1,1000}\.go:\d{1,9})(?: |$)/;
 /** A function of a test file whose name is that of a test. */
 const IN_TEST = /\.((?:Test|Fuzz)\w{0,200})[.( ][^\n]{0,300}\n\t[^\n]{1,1000}_test\.go:/;
 const END = /^(?:FAIL|exit status \d)/;
-/** The states in which a goroutine waits for another one. Those of a lock come first, since they are likelier to be a cause. */
+/** The states in which a goroutine waits for another goroutine. Locks come first, as the likeliest cause of a hang. */
 const BLOCKED = [/^(?:sync\.|semacquire)/, /^chan send/, /^(?:chan receive|select)/];
 const OTHERS_SHOWN = 3;
 
 export interface GoCrash {
-  /** The numbers of its first and last lines. */
+  /** The indexes of the crash's first and last lines in the output. */
   readonly line: number;
   readonly lastLine: number;
-  /** The tests that were running. One that is paused, or waits for its subtests, is not. */
+  /** The tests that were running, except any test that was paused or was waiting for its subtests. */
   readonly tests: readonly { readonly name: string; readonly hang: Hang | undefined }[];
 }
 
 interface Hang {
   /** `a_test.go:20: hangs` */
   readonly message: string;
-  /** What follows that, and may differ from run to run. */
+  /** The text that follows the message, which may differ from run to run. */
   readonly detail: string;
   /** False if all goroutines were blocked, so that more time would not have helped. */
   readonly isTimeout: boolean;
@@ -62,7 +62,8 @@ export function goCrashesIn(given: readonly string[]): GoCrash[] {
       if (!/^(?:Test|Fuzz)/.test(name) || isIdle) return [];
       return { name, hang: HANG.test(text) ? hangOf(goroutine, goroutines, home, isTimeout) : undefined };
     });
-    // The first stack is that of the panic. If it was started in a test's own code, that tells more than what else was running.
+    // The first stack is the panic's. If that stack has a test function, that test is blamed, and not all running
+    // tests.
     const stack = output.slice(line, lastLine).join('\n').split('\n\ngoroutine ', 2)[1] ?? '';
     const own = HANG.test(text) ? undefined : IN_TEST.exec(stack.replaceAll('.TestMain', ''))?.[1];
     crashes.push({ line, lastLine, tests: own ? [{ name: own, hang: undefined }] : tests });
@@ -71,7 +72,7 @@ export function goCrashesIn(given: readonly string[]): GoCrash[] {
   return crashes;
 }
 
-/** `go test -json` has each line in an object. */
+/** Returns the text of an output line, which `go test -json` wraps in an object. */
 export function textOf(line: string): string {
   if (!line.startsWith('{"Time"')) return line;
   try {

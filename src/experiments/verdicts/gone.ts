@@ -1,4 +1,8 @@
-/** Decides by exit statuses whether a recorded command that failed is fixed. */
+/**
+ * Decides whether a fix worked, from the exit statuses of recorded runs (trials) before and after the fix. A later run
+ * counts only if it had the same trigger, which is the injected fault or logged disturbance behind the earlier
+ * failures, and ran the same test. The outcome is `gone` only if enough such runs passed to rule out chance.
+ */
 
 import { counted } from '#common/plural';
 import { quoteLine } from '#common/safety/quote-line';
@@ -24,8 +28,9 @@ const HIDDEN_SKIPS =
   'The output neither names nor counts the tests, so the one that failed may have been skipped; for a proof, make the runner list them, as with go test -v';
 
 /**
- * @param earlier at least one of them has failed
- * @param doubt why the later runs cannot show that anything is gone
+ * Compares the runs after a fix with the runs before it.
+ * @param earlier the runs before the fix, of which at least one has failed
+ * @param doubt a known reason why the later runs cannot show that anything is gone
  */
 export async function verifyByExperiment(
   earlier: readonly Trial[],
@@ -46,8 +51,9 @@ export async function verifyByExperiment(
   const valid = triggered.filter((_, i) => untested[i] === undefined);
 
   const [given, leftOut] = [failuresIn(earlier.filter(isTriggered)), leftOutOf(earlier)];
-  // The failed runs alone would overstate how often it failed, and so make a few lucky runs a proof.
-  // A failure that was left out may have come without the fault.
+  // Earlier runs that were recorded but not passed in count too. The failed runs alone would overstate the failure
+  // rate, so that a few lucky runs would be a proof.
+  // Under an injected fault, a failed run that was left out does not count, since it may have failed without the fault.
   const unread = injected ? { failed: 0, runs: leftOut.runs - leftOut.failed } : leftOut;
   const before = { failed: given.failed + unread.failed, runs: given.runs + unread.runs };
   const after = failuresIn(valid);

@@ -1,15 +1,18 @@
-/** Compares the words that name messages, across runs. */
+/** Compares heads across runs. A message's head is the part that names it, usually its operation and key. */
 
 import type { MessageRecord } from '#formats/files/recording-manifest';
 import { SCRIPT } from '../events/meaning.ts';
 
-/** A head without its ids, which differ from run to run. */
+/** Returns a head with `#` for its ids, which differ from run to run: `PUT /tasks/17` becomes `PUT /tasks/#`. */
 export function kindOf({ head }: Pick<MessageRecord, 'head'>): string {
   if (head.startsWith(SCRIPT)) return head;
   return head.replace(/[\w-]+/g, (word) => (/\d/.test(word) ? '#' : word));
 }
 
-/** The start that some texts share. It does not end within a word, since that may be an id of which these texts share a part by chance. */
+/**
+ * Returns the common prefix of some texts. The prefix never ends inside a word, since two ids may share their first
+ * digits by chance: `job:12` and `job:15` give `job:`.
+ */
 export function sharedStart([first = '', ...others]: readonly string[]): string {
   if (others.every((text) => text === first)) return first;
   let end = 0;

@@ -1,4 +1,7 @@
-/** The injected faults as the trigger of some earlier runs. */
+/**
+ * Treats the faults that were injected into the earlier, failed runs as the trigger of the failure, and checks whether
+ * later runs repeat exactly those faults.
+ */
 
 import { maxBy } from '#common/collections';
 import { type FaultRecord, settingsOf } from '#formats/files/recording-manifest';
@@ -9,13 +12,13 @@ import { type LackOfRival, lackOfRival } from './same-rival.ts';
 import type { FaultedRun, Trigger } from './trial.ts';
 
 export interface InjectedTrigger extends Trigger<FaultedRun> {
-  /** Why some runs prove nothing if a fault fired in them that the earlier ones did not have. */
+  /** If an additional fault fired in these runs, the reason why they prove nothing. */
   furtherIn(runs: readonly FaultedRun[]): string | undefined;
-  /** What a run in which the faults fired again lacks of the other side of the race. */
+  /** What a run in which the faults fired again lacks of the rival, the other side of the race. */
   lackOfRivalIn(run: FaultedRun): LackOfRival | undefined;
 }
 
-/** The faults that fired in one of some runs: in that with the most. Undefined if none fired. */
+/** The trigger is the set of faults of the earlier run in which the most fired. Undefined if no fault fired. */
 export async function injectedTrigger(earlier: readonly FaultedRun[]): Promise<InjectedTrigger | undefined> {
   const all = await earlierFaults(earlier);
   const fullest = maxBy(earlier.map(firedIn), ({ length }) => length) ?? [];
@@ -41,7 +44,7 @@ export async function injectedTrigger(earlier: readonly FaultedRun[]): Promise<I
   };
 }
 
-/** Why later runs prove nothing if any fault fired in them, where none did in the earlier ones. */
+/** If the earlier runs had no fault, and a fault fired in a later run, the reason why the later runs prove nothing. */
 export function furtherFault(later: readonly FaultedRun[]): string | undefined {
   return describeFurther(later.flatMap(firedIn));
 }
@@ -54,7 +57,7 @@ function firedIn({ faults }: FaultedRun): FaultRecord[] {
   return faults.filter(({ fired }) => fired);
 }
 
-/** Each earlier fault is repeated by one of a run at most: two holds in the place of one may hide a race. */
+/** Pairs each earlier fault with at most one fault of a run, since two holds in place of one may hide a race. */
 function pair(
   faults: readonly EarlierFault[],
   run: FaultedRun,
@@ -80,7 +83,8 @@ async function earlierFaults(runs: readonly FaultedRun[]): Promise<EarlierFault[
   for (const same of Map.groupBy(firings, ({ key }) => key).values()) {
     const [first] = same;
     if (first === undefined) continue;
-    // Masking may have broken a regular expression, and then nothing shows that its message is no longer sent.
+    // Masking may have broken a regular expression. Every message then matches, so the old message never seems to be
+    // gone.
     const matches = await matcherOf(first.fault.on).catch(() => () => true);
     faults.push({
       fault: first.fault,

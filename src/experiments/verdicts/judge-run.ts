@@ -1,4 +1,4 @@
-/** What a run that has ended comes to, for its strategy and for its manifest. */
+/** Judges a run that has ended: whether and how it failed, for the strategy that chose the run and for the manifest. */
 
 import { firstOfEach } from '#common/collections';
 import type { CrashRecord } from '#formats/files/recording-manifest';
@@ -10,7 +10,7 @@ import type { FailureReader } from './failure.ts';
 import { tallyOf } from './reported-failures.ts';
 
 const MAX_CRASHES = 50;
-/** With these, a test ends the programs that it no longer needs. */
+/** Endings that are not crashes. With these signals, a test stops the programs that it no longer needs. */
 const ORDINARY_ENDINGS = new Set(['exit 0', 'SIGTERM', 'SIGKILL', 'SIGINT', 'SIGHUP']);
 
 interface EndedRun {
@@ -19,7 +19,7 @@ interface EndedRun {
   readonly failureMessages?: ReadonlyMap<string, string> | undefined;
   readonly outcome: ProcessOutcomes;
   readonly events: readonly Event[];
-  /** False if a signal ended it, so that its exit status means nothing. */
+  /** False if a signal ended the run, so that its exit status means nothing. */
   readonly isFinished: boolean;
 }
 

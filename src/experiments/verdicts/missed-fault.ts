@@ -1,4 +1,4 @@
-/** Says why some runs do not repeat an earlier fault, and which fault would. */
+/** Words the part of a verdict that says why the later runs did not repeat an earlier fault, and which fault to use. */
 
 import { distinct, maxBy } from '#common/collections';
 import { describeSelector, formatFault } from '#common/fault';
@@ -32,7 +32,7 @@ function describeWhere(record: FaultRecord): string {
   return describeSelector(settingsOf(record), (text) => quoteLine(text, AIM_CHARS));
 }
 
-/** @param runs none of them repeats it */
+/** @param runs the later runs that do not repeat the earlier fault */
 export async function describeMiss(old: EarlierFault, runs: readonly FaultedRun[]): Promise<string> {
   const fired = runs.flatMap((run) =>
     run.faults.flatMap((now) => (now.fired ? { now, difference: differenceOf(old, now, run) ?? 'aim' } : [])),
@@ -97,7 +97,7 @@ function lackOfMessages(runs: readonly FaultedRun[]): string {
     : 'the recording does not list its messages; record it again';
 }
 
-/** Undefined if the narrowed fault would hit the same as this one. */
+/** Narrows the earlier fault. Returns undefined if the narrowed fault would still hit the wrong sender or receiver. */
 function narrowedFrom(old: EarlierFault, { message: now }: FaultRecord): Fault | undefined {
   const message = old.firings[0]?.message;
   const fault = message && narrowed(old, message);

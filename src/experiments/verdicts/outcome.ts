@@ -1,10 +1,10 @@
 /** The answer to "is it fixed?", whether exit statuses or logs decide it. */
 
-/** `gone` is a proof, and `not seen again` is the same absence without one. */
+/** `gone` means that the fix is proved. `not seen again` means that the problem was absent, but perhaps by luck. */
 export const OUTCOMES = ['gone', 'not seen again', 'reduced', 'still there', 'not exercised'] as const;
 export type Outcome = (typeof OUTCOMES)[number];
 
-/** Something in both runs, in words. Its texts are masked. */
+/** One row of the comparison between the earlier and the later run, in words. Secrets are masked. */
 export interface BeforeAndAfter {
   readonly what: string;
   readonly before: string;
@@ -13,16 +13,16 @@ export interface BeforeAndAfter {
 
 export interface Verification {
   readonly outcome: Outcome;
-  /** It begins with the outcome, and has no full stop. */
+  /** The verdict, which begins with the outcome and has no full stop. */
   readonly sentence: string;
-  /** The one that decides comes first. */
+  /** The compared figures. The deciding row comes first. */
   readonly rows: readonly BeforeAndAfter[];
   readonly worse: readonly BeforeAndAfter[];
 }
 
 export const MAX_ROWS = 5;
 
-/** Whether the later run did the work without the problem, be that a proof or not. */
+/** Whether the later run did the work without the problem, whether or not that proves the fix. */
 export function isAbsent(outcome: Outcome | undefined): boolean {
   return outcome === 'gone' || outcome === 'not seen again';
 }

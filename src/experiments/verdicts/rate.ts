@@ -3,12 +3,14 @@
 import { counted } from '#common/plural';
 import type { Run } from '../run.ts';
 
-/** The chance of passing all runs at the failure rate that is said to be ruled out. */
+/**
+ * A failure rate is ruled out if all runs would pass with under 5% chance. 10 passing runs rule out rates above 26%.
+ */
 const CHANCE = 0.05;
 
 export type Repetition = Pick<Run, 'failure' | 'vacuous' | 'records'>;
 
-/** Whether no run had all its faults fire. Runs that pass then show nothing about them. */
+/** Whether no run had all its faults fire. Passing runs then show nothing about the faults. */
 export function isUnexposed(runs: readonly Repetition[]): boolean {
   return runs.length > 0 && !runs.some(isExposed);
 }

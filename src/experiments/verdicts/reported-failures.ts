@@ -1,4 +1,4 @@
-/** What test runners have reported in the output of a run. */
+/** Extracts the failed tests, and the counts of tests and files, from what test runners printed in a run. */
 
 import { OutputReader } from '#catalog/tests/output-reader';
 import { hasTests, isOfCommand, type TestResults } from '#catalog/tests/results';
@@ -7,16 +7,16 @@ import type { FailedTest, Tally } from '../run.ts';
 import { type GoCrash, goCrashesIn, textOf } from './go-stacks.ts';
 import { placeOf } from './test-places.ts';
 
-/** These runners may mark their output only in its summary, which a run that is stopped may lack. */
+/** Lines that identify a runner. Otherwise only its summary would, and a run that was stopped may have no summary. */
 const FAILURE_SIGNS = {
   'node --test': /^✖ .{1,300} \([\d.]{1,20}ms\)$/,
   pytest: /^={3,200} (?:FAILURES|ERRORS) ={3,200}$/,
 };
-/** tap fails each test around a failed assertion again, with its duration. */
+/** The runner `tap` reports each test around a failed assertion as failed too, with this duration suffix. */
 const TAP_TIME = / # time=[\d.]{1,20}m?s$/;
 const FILE_TOTAL = /^(?:Test Files {2}[^(]{1,200}\((\d{1,9})\)|Test Suites: .{0,200}?(\d{1,9}) total)$/;
 const PYTEST_FILE = /^(\S{1,300}\.py)(?: [.FEsxX]|::)/;
-/** tap makes each file a test, and its totals count assertions. */
+/** The runner `tap` makes each file a test, and its totals count assertions. */
 const TAP_FILE = /^# Subtest: \S{1,300}\.[cm]?[jt]sx?$/;
 const GO_PLACE = /^\S{1,400}\.go:\d{1,9}: /;
 const COVERAGE = /\| % Stmts \||^Statements {1,9}: |^[-_]{3,200} coverage: platform /;
@@ -27,7 +27,7 @@ export interface ReportedFailure extends Pick<FailedTest, 'name' | 'runner' | 'f
   readonly isTest: boolean;
   /** Set for a hang: what follows the message and may differ from run to run, and whether more time might have helped. */
   readonly hang?: { readonly detail: string; readonly isTimeout: boolean };
-  /** The lines about it. */
+  /** The lines of output about the failure. */
   readonly details: readonly string[];
 }
 
@@ -44,7 +44,7 @@ export function resultsOf(output: readonly string[]): TestResults[] {
 }
 
 /**
- * In the order in which they were first named.
+ * Lists the failures in the order in which the output first names them.
  * @param stoppedAt the first line after the command was told to end. Later lines may explain a failure, but add none.
  */
 export function reportedFailures(
@@ -74,7 +74,7 @@ export function reportedFailures(
     .reduce((all, crash) => withGoCrash(all, crash, output), reported as Placed[]);
 }
 
-/** The line in which Go has printed a message, after its place. */
+/** Finds the line in which Go printed a message after its source position, as in `a_test.go:20: MESSAGE`. */
 function lineWith(message: string | undefined, output: readonly string[]): string | undefined {
   if (!message) return undefined;
   return output
@@ -85,7 +85,7 @@ function lineWith(message: string | undefined, output: readonly string[]): strin
 
 type Placed = ReportedFailure & { readonly line: number };
 
-/** Go blames a hang, or a panic in another goroutine, on the package. Its stacks show the test, and where that blocks. */
+/** Assigns a hang, or a panic in another goroutine, to the test that the stacks show. Go blames only the package. */
 function withGoCrash(
   failures: Placed[],
   { line, lastLine, tests }: GoCrash,
@@ -102,7 +102,7 @@ function withGoCrash(
     message: hang?.message ?? failures.find(isOfCrash)?.message ?? output[line] ?? '',
     isTest: true,
     ...(hang && { hang }),
-    // `--fails-with` may quote an earlier answer.
+    // The details include the hang's own description, since `--fails-with` may quote it from an earlier answer.
     details: [
       ...output.slice(Math.max(0, line - 1), lastLine),
       ...(hang ? [`${name}: ${hang.message}${hang.detail}`] : []),

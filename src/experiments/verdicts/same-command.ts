@@ -1,4 +1,4 @@
-/** Whether the later runs are of the command that failed. */
+/** Checks whether the runs after a fix used the command that failed before. */
 
 import { basename } from 'node:path';
 import { distinct } from '#common/collections';
@@ -24,7 +24,7 @@ export function otherProgram(failed: readonly Trial[], later: readonly Trial[]):
     : 'another program ran in place of the one that failed; record the same test';
 }
 
-/** A flag may turn the fix on, so other arguments are only pointed out. */
+/** Returns a note if the command lines differ. Other arguments are allowed, since a flag may turn the fix on. */
 export function otherCommand(failed: readonly Trial[], later: readonly Trial[]): string {
   const old = distinct(failed.map(({ commandLine }) => commandLine));
   const now = later.find(({ commandLine }) => !old.includes(commandLine))?.commandLine;

@@ -1,4 +1,8 @@
-/** Whether a fault that fired in a later run repeats one of the earlier runs. */
+/**
+ * Decides whether a fault that fired after a fix repeats a fault of the earlier, failed runs. It must hit the same
+ * message between the same ends (sender and receiver), and last at least as long. In this file, `old` is from the
+ * earlier runs and `now` is from a later run. `docs/verification.md` gives the rules, under "The same fault".
+ */
 
 import { isDeepStrictEqual } from 'node:util';
 import { distinct } from '#common/collections';
@@ -17,17 +21,17 @@ import type { FaultedRun } from './trial.ts';
 /** One fault of the earlier runs. */
 export interface EarlierFault {
   readonly fault: FaultRecord;
-  /** One for each run in which it fired. Their senders and receivers may differ. */
+  /** The fault's record from each run in which it fired. The senders and receivers may differ. */
   readonly firings: readonly FaultRecord[];
-  /** The same runs, and their messages. */
+  /** The runs in which the fault fired, and their messages. */
   readonly runs: readonly FaultedRun[];
   readonly messages: readonly MessageRecord[];
   readonly roles: ReadonlyMap<string, string>;
-  /** The test of its `on`. */
+  /** Whether a message matches the fault's `on`. */
   matches(message: MessageRecord): boolean;
 }
 
-/** How a fault differs from an earlier one. The later in this list, the nearer it comes to repeating it. */
+/** How a fault differs from an earlier fault, from the largest difference to the smallest. See `missed-fault.ts`. */
 export const DIFFERENCES = [
   'aim',
   'ends',
@@ -45,13 +49,17 @@ export type Difference = (typeof DIFFERENCES)[number];
 
 type Ends = Pick<MessageRecord, 'from' | 'to'>;
 
-/** The times in a manifest are whole milliseconds, and a timer may be as early. */
+/**
+ * A duration may be 2 ms short, since a manifest has whole milliseconds and a timer may be early: 498 counts as 500.
+ */
 const ROUNDING_MS = 2;
-/** Of these settings, it counts how long a fault lasted and whom it hit. Every other one must be the same. */
+/**
+ * These settings may change, since what counts is how long a fault lasted and whom it hit. All others must be equal.
+ */
 const COMPARED_BY_EFFECT = ['ms', 'until', 'target', 'others'];
 const ADDRESS = /^(?:[\d.]{7,15}|[\da-f[]{0,5}:[\da-f:.\]]{1,45}):\d{1,5}$/i;
 
-/** Undefined if it repeats the earlier fault. @param run the one in which it fired */
+/** Returns undefined if `now` repeats the earlier fault. @param run the run in which `now` fired */
 export function differenceOf(old: EarlierFault, now: FaultRecord, run: FaultedRun): Difference | undefined {
   if (!isAimedAlike(old.fault, now)) return 'aim';
   // Another replica may lead in each run, and get the writes.
@@ -88,7 +96,7 @@ export function differenceOf(old: EarlierFault, now: FaultRecord, run: FaultedRu
   return isEndedAlike(old, now) ? undefined : 'other until';
 }
 
-/** Words that match more than one message must have met the old one, or the one that a fix has put in its place. */
+/** Whether the fault hit the old message, or its replacement after a fix. An `on` may match several messages. */
 function isSameMessage(
   old: EarlierFault,
   firings: readonly FaultRecord[],
@@ -104,15 +112,16 @@ function isSameMessage(
   return isGone && hit.some((message) => successorTest(message, after, earlier)(now));
 }
 
-/** Without a source line, a fault is for any file. */
+/** Whether a message comes from the file of a fault's source line. True if either has no source line. */
 function isInFileOf({ line }: FaultRecord, { site }: MessageRecord): boolean {
   const [wanted, found] = [splitLine(line ?? ''), splitLine(site ?? '')];
   return wanted === undefined || found === undefined || isSameFile(wanted.file, found.file);
 }
 
 /**
- * Whether a fault with a source line has hit the operation that stood there. A fix may have moved it, or removed it. If a
- * file had the operation on three lines and the fault hit the second, it must not hit the first or one of only two.
+ * Whether a fault with a source line hit the same operation as before, which a fix may have moved or removed. Lines are
+ * compared by rank. If a file had the operation on three lines and the fault hit the second, the fault must not now hit
+ * the first line, or one of only two lines.
  */
 function isSameLine(old: EarlierFault, now: MessageRecord, run: FaultedRun): boolean {
   const before = old.fault.message;
@@ -127,8 +136,8 @@ function isSameLine(old: EarlierFault, now: MessageRecord, run: FaultedRun): boo
   };
   const [above, below] = rankOf(before, old.messages);
   const [aboveNow, belowNow] = rankOf(now, run.messages?.listed ?? []);
-  // Lines that were added or removed above may have put another of the same operations in its place.
-  // A hold at that one may also keep the right one from running at all.
+  // Lines that were added or removed above may have moved another such operation to the same line number.
+  // A hold at that other operation may also keep the right operation from running at all.
   if (before.site === now.site)
     return above === aboveNow || (above < aboveNow && above + below !== aboveNow + belowNow);
   if (!isInFileOf(old.fault, now))
@@ -137,8 +146,8 @@ function isSameLine(old: EarlierFault, now: MessageRecord, run: FaultedRun): boo
 }
 
 /**
- * The line of the write that the fault has missed, if a new one has taken the fault before its sender has read the data.
- * That happens when a change first makes sure that a file or row exists.
+ * If the fault now hits a new write that comes before its sender reads the data, returns the line of the intended
+ * write, which follows the read. That happens when a fix first makes sure that a file or row exists.
  */
 export function lineAfterRead(old: EarlierFault, now: FaultRecord, run: FaultedRun): string | undefined {
   const { message: hit, lead_up: leadUp } = now;
@@ -149,7 +158,7 @@ export function lineAfterRead(old: EarlierFault, now: FaultRecord, run: FaultedR
   return read < 0 ? undefined : own.slice(read).find(isLike)?.site;
 }
 
-/** A hold that its `until` has ended must have waited for the same message, of the same role, or else for its whole time. */
+/** Whether a hold ended as before: at the same `until` message from the same role, or only after its whole time. */
 function isEndedAlike({ fault, firings, roles }: EarlierFault, now: FaultRecord): boolean {
   const [awaited, message] = [firings.flatMap(({ until_message }) => until_message ?? []), now.until_message];
   if (message === undefined || now.whole || lengthOf(now) + ROUNDING_MS >= (durationOf(fault) ?? Infinity))
@@ -162,15 +171,15 @@ function isEndedAlike({ fault, firings, roles }: EarlierFault, now: FaultRecord)
 }
 
 /**
- * Whether two senders are copies of one program that both sent the message in the earlier runs. Which of them comes first
- * is then chance, and the fault hits the same role.
+ * Whether two senders are copies of one program that both sent the message in the earlier runs. Chance then decides
+ * which copy comes first, and either counts as the same sender.
  */
 function isTwin({ roles, messages, matches }: EarlierFault, old: Ends, now: Ends): boolean {
   const hasSent = messages.some((message) => hasSameEnds(message, now) && matches(message));
   return roleOf(roles, old) === roleOf(roles, now) && hasSent;
 }
 
-/** A service's command, or the name of another process without its number: `agent` for `agent-2`. */
+/** A sender's role: a service's command, or another process's name without its number, as `agent` for `agent-2`. */
 export function roleOf(roles: EarlierFault['roles'], { from }: Pick<Ends, 'from'>): string | undefined {
   return roles.get(from) ?? nameOf(from)?.replace(/-\d{1,9}$/, '');
 }
@@ -195,13 +204,16 @@ export function changeOf(
   return (message) => isBetween(message) && tests.some((test) => test(message));
 }
 
-/** The first match between two processes is the same however it is narrowed to them, and a later one is not. */
+/**
+ * Whether two faults have equivalent settings. `from`, `to` and `target` are compared only if `nth` is above 1, because
+ * narrowing a fault changes which match is the second, but not which is the first between two processes.
+ */
 function isAimedAlike(old: FaultRecord, now: FaultRecord): boolean {
   const aimOf = (record: FaultRecord): unknown[] => {
     const { action, nth = 1, reply = false, from, to, target } = record;
     const own = Object.keys(ACTIONS[action].settings).filter((key) => !COMPARED_BY_EFFECT.includes(key));
     const values = own.map((key) => Reflect.get(record, key) ?? false);
-    // A client may give up during a longer outage, so that is no harder test.
+    // An outage must have the same length. A client may give up during a longer outage, which makes the test no harder.
     const outageMs = isDelay(action) ? undefined : record.ms;
     return [action, reply, outageMs, ...values, ...(nth === 1 ? [] : [nth, from, to, target])];
   };
@@ -212,16 +224,18 @@ export function hasSameEnds(a: Ends | undefined, b: Ends | undefined): boolean {
   return nameOf(a?.from) === nameOf(b?.from) && nameOf(a?.to) === nameOf(b?.to);
 }
 
-/** A client that is known only by its address has another port each time. */
+/** Strips the port from a client that is known only by its address, since the port differs in each run. */
 export function nameOf(end: string | undefined): string | undefined {
   return end !== undefined && ADDRESS.test(end) ? end.slice(0, end.lastIndexOf(':')) : end;
 }
 
-/** Where the settings cannot be compared, the time that a fault has in fact lasted decides. */
+/**
+ * Whether a delay lasted at least as long as before. If the settings cannot be compared, the actual durations decide.
+ */
 function lastsAsLong(old: FaultRecord, now: FaultRecord): boolean {
   if (!isDelay(old.action)) return true;
   const [oldMs, nowMs] = [durationOf(old), durationOf(now)];
-  // A test releases both.
+  // The test itself releases both faults.
   if (oldMs === undefined && nowMs === undefined) return true;
   const mayEndEarlier =
     now.until !== undefined &&
@@ -231,7 +245,7 @@ function lastsAsLong(old: FaultRecord, now: FaultRecord): boolean {
   return lastedMs >= (oldMs ?? lengthOf(old));
 }
 
-/** NaN if it is unknown. */
+/** How long a fault actually lasted, in milliseconds. NaN if that is unknown. */
 function lengthOf({ fired_at: start = '', ended_at: end = '' }: FaultRecord): number {
   return Date.parse(end) - Date.parse(start);
 }

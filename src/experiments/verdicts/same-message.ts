@@ -1,11 +1,14 @@
-/** Whether a fault with the same words has met the same message. `PUT /counters/a` also matches `PUT /counters/audit`. */
+/**
+ * Decides whether a fault with an unchanged `on` hit the same message as in the earlier runs. That is not certain,
+ * because `PUT /counters/a` also matches `PUT /counters/audit`.
+ */
 
 import type { MessageRecord } from '#formats/files/recording-manifest';
 import { kindOf, sharedStart } from './heads.ts';
 
 /**
- * Whether a message has the operation and key of some earlier ones. If their keys differed from run to run, it needs only
- * what they had in common.
+ * Whether a message has the operation and key of some earlier messages. If the earlier keys differed from run to run,
+ * their common prefix is enough.
  */
 export function hasHeadOf(earlier: readonly MessageRecord[], now: MessageRecord): boolean {
   // The recordings of earlier builds have no heads.
@@ -15,8 +18,8 @@ export function hasHeadOf(earlier: readonly MessageRecord[], now: MessageRecord)
 }
 
 /**
- * Whether a new message has taken the fault although the old one is still sent, as when a test gains a first write.
- * @param sent the texts of the earlier runs, and those of the later one
+ * Whether the fault hit a new message although the old message is still sent, as when a test gains a first write.
+ * @param sent the messages of the earlier runs, and of the later run
  */
 export function isNewcomer(
   earlier: readonly MessageRecord[],

@@ -1,6 +1,7 @@
 /**
- * Whether the other side of a race has run again. A test also passes if that side crashes or does nothing, and then says
- * nothing about a fix.
+ * Checks that the rival ran again after a fix. The rival is the other side of a race: the process whose message ended
+ * the hold, or overtook it, in the failed runs. A test also passes if the rival crashes or does nothing, and then
+ * proves nothing about the fix. Copies of one program have the same role, and can stand in for each other.
  */
 
 import { distinct, firstOfEach } from '#common/collections';
@@ -15,7 +16,10 @@ import { kindOf } from './heads.ts';
 import { type EarlierFault, nameOf, roleOf } from './same-fault.ts';
 import type { FaultedRun } from './trial.ts';
 
-/** An operation that was sent more often than this is a poll, whose count depends on time. */
+/**
+ * An operation that was sent more than 4 times is taken for a poll, whose count depends on time. After 3 sends, a later
+ * run needs 3, and after 50 sends it needs only 4.
+ */
 const MAX_COUNT = 4;
 const QUOTE_CHARS = 60;
 
@@ -26,23 +30,23 @@ export interface LackOfRival {
   readonly isCertain: boolean;
 }
 
-/** The messages of one role with which it raced against the delayed process, and that role in a later run. */
+/** The messages (`rivals`) with which one role raced against the delayed process, and a later run to check. */
 interface Race {
   readonly old: EarlierFault;
   readonly rivals: readonly MessageRecord[];
   readonly now: FaultRecord;
   readonly messages: readonly MessageRecord[];
-  /** Those of the rivals and of the delayed message, without their ids, which differ from run to run. */
+  /** The keys of the rivals and of the delayed message, without their ids, which differ from run to run. */
   readonly keys: readonly string[];
   /** The kinds of the messages of the earlier runs. */
   readonly earlier: ReadonlySet<string>;
   isOfRole(message: MessageRecord): boolean;
 }
 
-/** @param now the fault of the run that repeats the earlier one */
+/** Says what a later run lacks of the rival, if anything. @param now the run's fault that repeats the earlier fault */
 export function lackOfRival(old: EarlierFault, now: FaultRecord, run: FaultedRun): LackOfRival | undefined {
   const roleFor = (message: Pick<MessageRecord, 'from'>): string | undefined => roleOf(old.roles, message);
-  // A message that passed the delay in only some of the failed runs was not needed.
+  // A role that passed the delay in only some of the failed runs was not needed for the failure.
   const rivals = old.firings
     .flatMap(rivalsOf)
     .filter((rival) =>
@@ -95,7 +99,10 @@ export function lackOfRival(old: EarlierFault, now: FaultRecord, run: FaultedRun
   return undefined;
 }
 
-/** A step has no keys. So the one that a hold has waited for must still be taken in its file, or another one must pass the hold. */
+/**
+ * Checks a rival that is a step without keys, such as a goroutine's lock. The step that the hold waited for must still
+ * be taken in the same file, or another step must pass the hold.
+ */
 function missingStep(
   { firings }: EarlierFault,
   now: FaultRecord,
@@ -113,7 +120,7 @@ function missingStep(
     : `the other side of the race, ${quote(step)} at ${quoteLine(step.site)}, is no longer seen; check that the test still runs it`;
 }
 
-/** The message that a hold waited for is the rival. Without one, any that conflicted may be. */
+/** The message that a hold waited for is the rival. If the hold had no `until`, any conflicting message may be. */
 function rivalsOf({ until_message: awaited, rivals = [] }: FaultRecord): MessageRecord[] {
   return (awaited ? [awaited] : rivals).filter((rival) => !isLineRecord(rival) && rival.keys.length > 0);
 }
@@ -122,7 +129,7 @@ function delayedBy({ action, hit, message }: FaultRecord): string {
   return (hitsProcess(action) ? hit?.[0] : message?.from) ?? '';
 }
 
-/** A write that a constraint refuses has reached the data. A read that fails has not. */
+/** Objects if all the rival's uses of the data were failed reads. A write that a constraint refuses still counts. */
 function failedRead({ now, messages, keys, isOfRole }: Race): string | undefined {
   const uses = messages.filter(
     (message) =>
@@ -134,8 +141,8 @@ function failedRead({ now, messages, keys, isOfRole }: Race): string | undefined
 }
 
 /**
- * With one lock or transaction for the read and another for the write, the rival waits for this hold, and can still come
- * between the two.
+ * Objects if the fix takes one lock or transaction for the read and another for the write. The rival then waits for
+ * this hold, but can still come between the read and the write.
  */
 function retakenLock({ earlier, now: { lead_up: leadUp } }: Race): string | undefined {
   if (leadUp === undefined) return undefined;
@@ -153,7 +160,10 @@ function quote({ from, text }: MessageRecord): string {
   return `${quoteLine(from)}'s "${quoteLine(text, QUOTE_CHARS)}"`;
 }
 
-/** Whether it passed the delay again, or had a request open until its end: its own, or one that the delayed process got. */
+/**
+ * Whether the rival passed the delay again, or a request stayed open until the delay ended: either the rival's own
+ * request, or a request to the delayed process.
+ */
 function hasMet({ now, keys, isOfRole }: Race): boolean {
   const passed = [...(now.rivals ?? []), ...(now.until_message ? [now.until_message] : [])];
   return (
@@ -162,7 +172,10 @@ function hasMet({ now, keys, isOfRole }: Race): boolean {
   );
 }
 
-/** For a rival in another process: whether it used the data of the race, or something that the fix gave both, such as a lock. */
+/**
+ * Whether a rival in another process used the data of the race, or something that the fix gave both sides, such as a
+ * lock.
+ */
 function hasRunBeside({ now, messages, keys, earlier, isOfRole }: Race): boolean {
   const isDelayed = ({ from }: MessageRecord): boolean => nameOf(from) === nameOf(delayedBy(now));
   const added = messages.filter((message) => !earlier.has(kindOf(message)));
@@ -177,8 +190,9 @@ function hasRunBeside({ now, messages, keys, earlier, isOfRole }: Race): boolean
 }
 
 /**
- * For a rival in the delayed process, whose messages have the same sender: whether its operation came as often as before.
- * Otherwise an operation must have come for each of the two sides, or a new one in the place of the rival's.
+ * Whether a rival inside the delayed process ran, which the sender's name cannot show. The rival's operation must come
+ * as often as before. Failing that, a new or the delayed operation must come twice, once for each side, or a new
+ * operation on the same data must replace the rival's.
  */
 function hasRunInside({ old, now, rivals, messages, keys, earlier, isOfRole }: Race): boolean {
   const countIn = (some: readonly MessageRecord[], kind: string): number =>

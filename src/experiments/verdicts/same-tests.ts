@@ -1,4 +1,4 @@
-/** Whether a run that passed has run the tests that failed before. */
+/** Checks whether a run that passed after a fix has run the tests that failed before, going by the runner's output. */
 
 import type { TestResults } from '#catalog/tests/results';
 import { isSameTest } from '#catalog/tests/test-names';
@@ -10,7 +10,9 @@ import { programWord, wordsOf } from '#formats/files/program-name';
 import type { Trial } from './trial.ts';
 
 const NAME_CHARS = 80;
-/** A file that fails outside its tests is reported like a test, but not when it passes. */
+/**
+ * A file that fails outside its tests is reported like a test, but a passing file is not, so such names are ignored.
+ */
 const FILE = /\.(?:[cm]?[jt]s|py)$/;
 
 /** What one runner reported in one run. */
@@ -23,7 +25,7 @@ interface Tally {
   readonly names: Record<'passed' | 'skipped' | 'failed', readonly string[]>;
 }
 
-/** Why a run that passed says nothing about the tests of some failed ones, as clauses. */
+/** Says why a passing run proves nothing about the tests of the failed runs. Undefined if it ran those tests. */
 export function lackOfTests(failed: readonly Trial[], passed: Trial): string | undefined {
   const check = failed.find((trial) => trial.check?.hasFailed)?.check?.commandLine;
   const programOf = (line: string | undefined): string => programWord(wordsOf(line));
@@ -44,7 +46,7 @@ export function hidesSkips(failed: readonly Trial[], passed: Trial): boolean {
   );
 }
 
-/** A sentence without a full stop, unless a run that passed names each test that failed. */
+/** Returns a caveat for the verdict, without a full stop, unless the passing run names each test that failed. */
 export function unnamedTests(failed: readonly Trial[], passed: Trial): string | undefined {
   const pairs = pairsOf(failed, passed).filter(([old]) => old.names.failed.length > 0);
   if (pairs.length === 0) return "No test's name could be read, so the exit status decides";
@@ -55,7 +57,10 @@ export function unnamedTests(failed: readonly Trial[], passed: Trial): string | 
     : 'The output does not name the tests that passed, so check that the one that failed still runs';
 }
 
-/** Each runner of each failed run, with its results in the later one. Another reporter looks like another runner. */
+/**
+ * Pairs each runner's results in each failed run with that runner's results in the later run. If the later run lacks
+ * the runner, all its results are used, since another reporter looks like another runner.
+ */
 function pairsOf(failed: readonly Trial[], { tests }: Trial): [Tally, Tally][] {
   return failed.flatMap((trial) =>
     [...Map.groupBy(trial.tests, ({ runner }) => runner)].flatMap(([runner, results]): [Tally, Tally][] => {
@@ -97,7 +102,7 @@ function tallyOf(results: readonly TestResults[]): Tally {
 function lackOf(old: Tally, now: Tally): string | undefined {
   const countIn = (names: readonly string[], name: string): number =>
     names.filter((other) => isSameTest(name, other)).length;
-  // Tests of two suites may have one name, and the one that always passed says nothing about the other.
+  // Passes are counted, since two suites may have tests of one name, and a test that always passed proves nothing.
   const missing = old.names.failed.filter(
     (name) => countIn(now.names.passed, name) <= countIn(old.names.passed, name),
   );
@@ -109,7 +114,7 @@ function lackOf(old: Tally, now: Tally): string | undefined {
   // If another suite has a test of the same name, a name that is new shows that the failed one may have been renamed.
   const known = new Set(Object.values(old.names).flat());
   const isNew = (name: string): boolean => !known.has(name);
-  // Another reporter may word every name anew.
+  // If every name is new, the reporter has probably changed, and no test was renamed.
   const hasNewName = now.names.passed.some(isNew) && !now.names.passed.every(isNew);
   const absent = missing.find((name) => areAllNamed && (hasNewName || countIn(now.names.passed, name) === 0));
   if (absent !== undefined)

@@ -1,10 +1,13 @@
-/** Decides what a search has shown. The exit status, the `outcome` and the verdict's first words all come from here. */
+/**
+ * Decides what a `provoke` search has shown. The exit status, the `outcome` and the verdict's first words all come from
+ * here.
+ */
 
 import type { Unseen } from '../events/unseen.ts';
 import { FAILING, isStreak, type Streak } from './streak.ts';
 
 export interface SearchFacts {
-  /** The number of failures that were proved, and of those that are neither proved nor intolerant. */
+  /** The number of proved failures, and of failures that are neither proved nor caused by nearly any delay. */
   readonly proved: number;
   readonly unproved: number;
   readonly isInterrupted: boolean;
@@ -12,7 +15,7 @@ export interface SearchFacts {
   readonly hasBrokenDown: boolean;
   /** Whether every planned attempt was made. */
   readonly isComplete: boolean;
-  /** Whether `--shard` has left it no test. */
+  /** Whether `--shard` has left the search no test. */
   readonly isEmptyShare: boolean;
   readonly hasFired: boolean;
   /** Whether runs were made, and none passed. */
@@ -24,20 +27,22 @@ export interface SearchFacts {
   readonly hasHiddenFailure: boolean;
   /** Whether a link of a cluster went around its tap. */
   readonly hasBypass: boolean;
-  /** The points at which no fault has fired without another that could mask it. */
+  /**
+   * The number of points at which a fault has fired only together with another fault that could mask it, or not at all.
+   */
   readonly untried: number;
-  /** Whether a plain run had more events than a run keeps. */
+  /** Whether a run without faults had more events than a run keeps. */
   readonly isTruncated: boolean;
   readonly unseen: readonly Unseen[];
   /** Whether two runs of a program that no preload can watch were under way at once. */
   readonly hasOpaqueRivals: boolean;
-  /** Whether a run that passed has looked for unseen connections, or none needs to. */
+  /** Whether a passing run was checked for unseen connections, or no such check is needed. */
   readonly hasLooked: boolean;
 }
 
-/** Why a search could not have shown that there is no failure. */
+/** Why a search is void: it could not have shown that there is no failure. */
 export type Defect = 'breakdown' | 'failing' | 'bypass' | 'preload' | 'idle fault' | 'nothing to try';
-/** Why a search that worked has not shown it. */
+/** Why a search that worked is inconclusive: it has not shown that there is no failure. */
 export type Doubt =
   | 'empty'
   | 'unproved'

@@ -1,4 +1,4 @@
-/** Whether the runs that were given are all that were recorded. */
+/** Detects when only some runs of a recording were passed in, since runs that were picked for passing prove nothing. */
 
 import type { Failures } from '#common/statistics/fisher';
 import { hasFailed, type Trial } from './trial.ts';
@@ -14,7 +14,10 @@ export function selectionOf(earlier: readonly Trial[], later: readonly Trial[]):
     : undefined;
 }
 
-/** The runs of the same recordings that were not passed to the analysis. Those that only a gap in the numbers shows count as passed. */
+/**
+ * Counts the runs of the same recordings that were not passed to the analysis. A run that shows only as a gap in the
+ * run numbers counts as passed.
+ */
 export function leftOutOf(trials: readonly Trial[]): Failures {
   let [runs, failed] = [0, 0];
   for (const given of Map.groupBy(trials, ({ series }) => series?.id).values()) {

@@ -1,4 +1,7 @@
-/** Finds the message that a fix has put in the place of the one at which a fault fired. */
+/**
+ * Finds the successor of a message: the message that a fix sends in place of the one at which a fault fired, such as
+ * `POST /tasks/lint/claim` for `PUT /tasks/lint/owner`.
+ */
 
 import { maxBy } from '#common/collections';
 import type { MessageRecord } from '#formats/files/recording-manifest';
@@ -10,13 +13,16 @@ import { kindOf } from './heads.ts';
 export type Predecessor = Pick<MessageRecord, 'text'> &
   Partial<Pick<MessageRecord, 'access' | 'head' | 'keys' | 'site'>>;
 
-/** What makes a message near. Each outweighs all that follow, and the likeness of the texts, at most 1, comes last. */
+/**
+ * The scores of a candidate's traits. Each outweighs all later traits together: a new kind of message (64) beats a
+ * known kind with every other trait (62). The likeness of the texts, at most 1, breaks ties.
+ */
 const WEIGHTS = { newKind: 64, sameResource: 32, sameLine: 16, sameKey: 8, sameAccess: 4, newText: 2 };
 
 /**
- * The nearest of the messages that are about the same key or resource, or else a new one with the same operation. What a race holds is usually a write, so an old
- * message whose access is unknown is taken for one.
- * @param earlier the messages that were sent beside the old one, if they are known
+ * Returns the best candidate among the messages about the same key or resource, and the new messages with the same
+ * operation. A race usually holds a write, so an old message of unknown access is taken for a write.
+ * @param earlier the other messages of the earlier runs, if they are known
  */
 export function successorOf(
   old: Predecessor,
@@ -41,7 +47,7 @@ export function successorTest(
   return (now) => best !== undefined && kindOf(now) === kindOf(best) && rankOf(now) === rankOf(best);
 }
 
-/** 0 for a message that cannot be the successor. */
+/** Returns a function that scores a candidate, with 0 for a message that cannot be the successor. */
 function ranking(old: Predecessor, earlier: readonly MessageRecord[]): (message: MessageRecord) => number {
   const { text, head = text, access = 'write', keys = [], site } = old;
   const isKey = (key: string): boolean => (keys.length > 0 ? shareKey(keys, [key]) : hasWhole(text, key));
@@ -54,7 +60,7 @@ function ranking(old: Predecessor, earlier: readonly MessageRecord[]): (message:
     const [isNew, isSameAccess] = [!kinds.has(kindOf(now)), now.access === access];
     const isSameResource = now.keys.map(resourceOf).some(isResource);
     const isSameLine = site !== undefined && now.site === site;
-    // A fix may change only the path or the table. Without the earlier messages, nothing shows that one is new.
+    // A fix may change only the path or the table. Without the earlier messages, nothing shows that a message is new.
     const isRenamed =
       earlier.length > 0 && isNew && isSameAccess && (isSameLine || verbOf(now.text) === verbOf(text));
     // A read that was always there does not take the place of a write.

@@ -1,4 +1,4 @@
-/** Where a failed test is, going by what its runner printed around it. */
+/** Finds the file and the enclosing groups of a failed test, from what its runner printed around the failure. */
 
 import { fileURLToPath } from 'node:url';
 import type { TestFailure } from '#catalog/tests/results';
@@ -36,7 +36,7 @@ export function placeOf(
       .find(Boolean);
   const own = details.map((at) => output[at] ?? '');
   const parents = runner === 'node --test' || runner === 'TAP' ? parentsAt(line, output) : [];
-  // tap makes each file a test.
+  // The runner `tap` makes each file a test, so the outermost group may be the file.
   const ofTap = first(parents.slice(0, 1), IN_NAME);
   const above = details.map((at) => output[at - 1]);
   const finders: Readonly<Record<string, () => string | undefined>> = {
@@ -51,7 +51,7 @@ export function placeOf(
   return { ...(file && { file }), ...(parents.length > 0 && { parents: parents.slice(ofTap ? 1 : 0) }) };
 }
 
-/** The outermost one that is named like a test file. An error from a callback may have none. */
+/** The outermost stack frame's file that is named like a test file. An error from a callback may have no such frame. */
 function fileInFrames(lines: readonly string[]): string | undefined {
   return lines
     .flatMap((line) => FRAME.exec(line.trim())?.[1] ?? [])

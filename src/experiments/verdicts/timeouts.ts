@@ -1,11 +1,11 @@
-/** Tells from the message of a failure whether it is a time-out, and of which limit. */
+/** Tells from a failure's message whether it is a time-out, and reads the limit: 2,000 ms in "timed out after 2s". */
 
 import type { Failure } from '../run.ts';
 
 const TIMEOUT = [
   /\btimed[ -]out\b|\bE(?:SOCKET)?TIMEDOUT\b|\bdeadline[ _]exceeded\b/i,
   /\bexceeded (?:the |a )?time-?out\b|\btime-?out (?:of \d|after \d|exceeded|expired|reached|while|waiting|\(?>\d)/i,
-  // The class of an exception, which an assertion may also name as the one that it has missed.
+  // An exception's class counts only at the start of a clause, since an assertion may name the class that it expected.
   /(?:^|[:|] )(?:\w{1,40}\.){0,6}\w{0,40}Time[oO]ut(?:Error|Exception|Expired)?(?::| \[| \||$)/,
   /(?:^|: )time-?out[.!]?$|\baborted due to timeout\b/i,
 ];

@@ -1,4 +1,7 @@
-/** Tells a failure that a timer of the program causes, whatever its words: a lost leader, or a test that gives up waiting. */
+/**
+ * Recognizes a failure that one of the program's own timers causes, whatever the failure's message says, as when a
+ * leader is lost or a test gives up waiting. A failure's margin is the shortest delay that causes the failure.
+ */
 
 import { maxBy } from '#common/collections';
 import { type Event, isInSeries } from '../events/event.ts';
@@ -7,20 +10,25 @@ import { isSleep } from '../preloads/steps.ts';
 import type { Run } from '../run.ts';
 import { MARGIN_PRECISION } from './found.ts';
 
-/** A margin is about the length of a timer within these factors. An election may take two or three rounds. */
+/**
+ * A margin matches a timer if it is 0.5 to 3 times as long, since an election may take two or three rounds. A timer of
+ * 200 ms matches margins from 100 to 600 ms.
+ */
 const LIKE = { least: 0.5, most: 3 };
 
-/** So many rounds of one `time.Sleep` are a loop that waits for something. */
+/** At least 3 sleeps at one source line during a delay are taken for a loop that waits for something. */
 const LEAST_ROUNDS = 3;
 
 type Timeline = Pick<Run, 'events' | 'firings'>;
 
-/** The step that shows a failure of this margin to be a time-out: the start of a timer, or the sleep of a loop that gave up. */
+/**
+ * Returns the step that shows a failure to be a time-out: the start of a timer, or the sleep of a loop that gave up.
+ */
 export function waitBehind(run: Timeline, marginMs: number): Event | undefined {
   return timerBehind(run, marginMs) ?? loopBehind(run, marginMs);
 }
 
-/** The longest timer that ran out while a delay lasted for its margin, and that is about as long as that. */
+/** Returns the longest timer that matches the margin, and ran out during a delay, within 1.5 margins of its start. */
 function timerBehind({ events, firings }: Timeline, marginMs: number): Event | undefined {
   const hasRunOut = ({ timeMs, timerMs = 0 }: Event): boolean =>
     marginMs >= LIKE.least * timerMs &&
@@ -33,7 +41,7 @@ function timerBehind({ events, firings }: Timeline, marginMs: number): Event | u
   return maxBy(events.filter(hasRunOut), ({ timerMs = 0 }) => timerMs);
 }
 
-/** A goroutine has slept in a loop while the delay lasted, and has then failed its test before the delay was over. */
+/** Returns the sleep of a goroutine that looped during the delay, and failed its test before the delay was over. */
 function loopBehind({ events, firings }: Timeline, marginMs: number): Event | undefined {
   const failure = events.find(({ kind }) => kind === GO_KINDS.failure);
   if (failure === undefined) return undefined;

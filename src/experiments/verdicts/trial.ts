@@ -1,4 +1,7 @@
-/** The recorded runs that a verification compares. */
+/**
+ * The types for checking a fix. A trial is one recorded run of a command, from before or after the fix. A trigger is
+ * what set the earlier failures off, such as an injected fault or a crash that the logs show.
+ */
 
 import type { TestResults } from '#catalog/tests/results';
 import type { CommandRun, FaultRecord } from '#formats/files/recording-manifest';
@@ -8,24 +11,24 @@ export const DISTURBANCES = ['crash', 'pause', 'lost link', 'lost lease or leade
 export type Disturbance = (typeof DISTURBANCES)[number];
 
 export interface FaultedRun extends Pick<CommandRun, 'messages' | 'roles' | 'crashes'> {
-  /** Those that were to be injected, whether they fired or not. */
+  /** The faults that were to be injected, whether they fired or not. */
   readonly faults: readonly FaultRecord[];
 }
 
 /** One run of a recorded command. */
 export interface Trial extends CommandRun, FaultedRun {
   readonly disturbances: readonly Disturbance[];
-  /** What its test runners reported. */
+  /** What the run's test runners reported. */
   readonly tests: readonly TestResults[];
 }
 
 /** What brought the earlier failures about. */
 export interface Trigger<Run = Trial> {
-  /** They follow "failed 0 of 6". */
+  /** Phrases that follow "failed 0 of 6", such as " under the same hold" and " without the same hold". */
   readonly present: string;
   readonly absent: string;
   isIn(run: Run): boolean;
-  /** What some later runs without it lack, and what to do, as clauses. */
+  /** Says what some later runs without the trigger lack, and what to do, as clauses. */
   lackIn(runs: readonly Run[]): Promise<string>;
 }
 

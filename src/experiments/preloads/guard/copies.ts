@@ -1,4 +1,4 @@
-/** Private copies of files, links and folders, from which they can be put back. */
+/** Makes private copies of files, links and folders, so that the file guard can restore what a delay has damaged. */
 
 import { hash } from 'node:crypto';
 import fs, { type Stats } from 'node:fs';
@@ -31,12 +31,12 @@ export class Copies implements Disposable {
     this.#newFolder = newFolder;
   }
 
-  /** Whether there is room for all of them. */
+  /** Whether all these entries fit into what is left of `MAX_COPIES`. */
   fits(all: readonly Stats[]): boolean {
     return all.length <= this.#room.entries && sumBy(all, bytesOf) <= this.#room.bytes;
   }
 
-  /** Undefined if it cannot be read, or the disk is full. */
+  /** Saves a path. Returns undefined if the path cannot be read, or the disk is full. */
   save(path: string, stats: Stats): Copy | undefined {
     const content = orUndefined(() =>
       stats.isFile() ? this.#copy(path) : stats.isSymbolicLink() ? fs.readlinkSync(path) : '',
@@ -46,7 +46,7 @@ export class Copies implements Disposable {
     return { stats, content };
   }
 
-  /** Takes the room that a copy needs. */
+  /** Counts an entry against `MAX_COPIES`, without copying it. */
   reserve(stats: Stats): void {
     this.#room.entries--;
     this.#room.bytes -= bytesOf(stats);
@@ -76,8 +76,8 @@ export class Copies implements Disposable {
 }
 
 /**
- * A file that still exists is written in place, so its other hard links get the content too.
- * @param movedTo where it was last moved. If it is still there unchanged, it is moved back.
+ * Restores a path from its copy. An existing file is written in place, so its other hard links get the content too.
+ * @param movedTo where the file was last moved. If the file is still there unchanged, it is moved back.
  * @throws if something else is in the way, or the disk refuses
  */
 export function putBack(path: string, { stats, content }: Copy, movedTo: string | undefined): void {
@@ -112,12 +112,12 @@ export function realEntry(path: string): string {
   return orUndefined(() => join(fs.realpathSync.native(dirname(path)), basename(path))) ?? path;
 }
 
-/** It changes when a file is written or replaced. */
+/** Returns a text that changes whenever the file is written or replaced. */
 export function versionOf(stats: Stats | undefined): string | undefined {
   return stats && `${stats.dev} ${stats.ino} ${stats.size} ${stats.mtimeMs}`;
 }
 
-/** It is equal for files of equal content. Large ones are only compared by their size. */
+/** Returns a text that is equal for files of equal content. Files over 1 MiB are compared only by size. */
 export function fingerprintOf(path: string, stats: Stats): string | undefined {
   if (!stats.isFile()) return orUndefined(() => fs.readlinkSync(path));
   return stats.size > MAX_HASHED_BYTES

@@ -1,6 +1,9 @@
 /**
- * Keeps a delay from costing the user a file. In a run with faults, a path that existed before the experiment is saved
- * before a process destroys it. If the process then ends during a delay and leaves the path damaged, it is put back.
+ * Keeps an injected delay from damaging the user's files, as when a test is killed between emptying a file and writing
+ * it. In a run with faults, a path that existed before the experiment is copied before a process destroys (empties,
+ * replaces, moves or removes) it. If the process then ends during a delay and leaves the path damaged, the copy is put
+ * back. A path is whole if it exists, has not been emptied, and is not partly written. A writer is a process that may
+ * change files.
  */
 
 import { readdirSync, type Stats } from 'node:fs';
@@ -18,7 +21,7 @@ import { GuardedPath } from './guarded-path.ts';
 import type { Originals } from './originals.ts';
 import { type DelayState, type Exit, Writer } from './writer.ts';
 
-/** During a delay, the open files of the writers are looked at this often. */
+/** During a delay, the writers' open files are listed every 10 ms. */
 const SAMPLE_MS = 10;
 const MAX_NAMED = 3;
 
@@ -30,7 +33,7 @@ export interface GuardHost {
   readonly originals: Originals;
   readonly delays: DelayState;
   newFolder(): TemporaryFolder;
-  /** How the user knows a path. */
+  /** Returns the name under which a path is shown to the user. */
   nameOf(path: string): string;
   report(sentence: string): void;
 }
@@ -41,12 +44,12 @@ export class FileGuard implements Disposable {
   readonly #paths = new Map<string, GuardedPath>();
   readonly #everGuarded = new Set<string>();
   readonly #unsaved = new Set<GuardedPath>();
-  /** By their process ids. */
+  /** The writers, by process id. */
   readonly #writers = new Map<number, Writer>();
-  /** A run without faults only shows what the test does by itself. */
+  /** `learning` is for a run without faults, which copies nothing and only shows what the test does to each path. */
   #mode: 'off' | 'learning' | 'saving' = 'off';
   #whileSaving = new DisposableStack();
-  /** Since when processes are being ended because of a delay. */
+  /** The time from which processes were being ended because of a delay. Infinity if that has not happened. */
   #cutMs = Infinity;
   #lastWriteMs = 0;
 
@@ -55,7 +58,7 @@ export class FileGuard implements Disposable {
     this.#copies = new Copies(host.newFolder);
   }
 
-  /** When a process last changed a file. It is now while such a call is under way. */
+  /** When a process last changed a file, or the current time while such a call is under way. */
   get lastWriteMs(): number {
     const isBusy = this.#writers.values().some(({ isGone, calls }) => !isGone && calls.size > 0);
     return isBusy ? nowMs() : this.#lastWriteMs;
@@ -66,7 +69,7 @@ export class FileGuard implements Disposable {
     return this.#paths.size > 0;
   }
 
-  /** Forgets the run before. */
+  /** Forgets the previous run. */
   beginRun(): void {
     this[Symbol.dispose]();
     this.#mode = 'learning';
@@ -93,7 +96,7 @@ export class FileGuard implements Disposable {
     this.#noteEnded();
   }
 
-  /** Puts back what delays have damaged. It may be called again, once the services have stopped too. */
+  /** Restores what delays have damaged. This may be called again, once the services have stopped too. */
   endRun(): void {
     this.#noteEnded();
     if (this.#mode === 'learning')
@@ -165,7 +168,7 @@ export class FileGuard implements Disposable {
     this.#sampleOf(writer);
     return () => {
       writer.held--;
-      // It may close its files and end before the next sample.
+      // The writer may close its files and end before the next sample.
       if (!writer.isGone) for (const guarded of this.#leftBy(writer)) guarded.isOpen = undefined;
     };
   }
@@ -196,7 +199,10 @@ export class FileGuard implements Disposable {
     for (const guarded of this.#leftBy(writer)) guarded.noteLeft();
   }
 
-  /** A folder is guarded entry by entry. If they are too many or too large, it is guarded as one, without a copy. */
+  /**
+   * Guards a path and each entry below it. If the entries exceed `MAX_COPIES`, only the root is guarded, without a
+   * copy.
+   */
   #guardTree(root: string): GuardedPath[] {
     const [known, fresh]: [GuardedPath[], [string, Stats][]] = [[], []];
     const paths = [root];
@@ -235,7 +241,7 @@ export class FileGuard implements Disposable {
     this.#paths.set(path, guarded);
     guarded.isFirstCopy = this.#everGuarded.size < this.#everGuarded.add(path).size;
     if (hasRoom && this.#mode === 'saving') guarded.copy = this.#copies.save(path, stats);
-    // A run without faults copies nothing, but shows a search where it may not hold.
+    // A run without faults copies nothing, but counts the space, so that a search learns where a hold is unsafe.
     else if (hasRoom) this.#copies.reserve(stats);
     guarded.isUnsaved = this.#mode === 'saving' ? guarded.copy === undefined : !hasRoom;
     if (guarded.isUnsaved) this.#unsaved.add(guarded);
@@ -263,7 +269,9 @@ export class FileGuard implements Disposable {
     }
   }
 
-  /** Where open files cannot be listed, a file counts as open while a write to it is held. */
+  /**
+   * Notes which guarded files a writer has open. Where the system cannot list them, a held write marks a file as open.
+   */
   #sampleOf(writer: Writer): void {
     const paths = this.#leftBy(writer);
     const open = paths.length > 0 ? filesWrittenBy(writer.pid) : undefined;
@@ -275,7 +283,10 @@ export class FileGuard implements Disposable {
       guarded.isOpen = open ? open.has(guarded.path) : guarded.isOpen || isWaiting(guarded.path);
   }
 
-  /** A delay may have begun before the process became unsafe, or at the event of another process. */
+  /**
+   * Ends the delays if a delayed writer has destroyed a path that has no copy. The delay may have begun before the
+   * writer did so, or at an event of another process.
+   */
   #releaseIfUnsafe(writer: Writer): void {
     const { delays } = this.#host;
     if (this.#unsaved.size > 0 && writer.isDelayed(delays) && this.isUnsafe(writer)) delays.release();

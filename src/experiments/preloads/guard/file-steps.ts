@@ -1,4 +1,7 @@
-/** Says which paths a file operation may destroy or fill, by the names that Node.js and Python have for it. */
+/**
+ * Works out which paths a file operation may destroy (empty, replace, move or remove) or fill with data. Operations
+ * have their names from Node.js and Python.
+ */
 
 import { globSync, realpathSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
@@ -16,13 +19,13 @@ const ADDS = new Set(['write', 'writev', 'appendFile']);
 /** The programs without a preload that destroy the files which their operands name. */
 const DESTROYERS = new Set(['rm', 'rmdir', 'unlink', 'mv', 'cp', 'truncate']);
 
-/** Its paths are real ones, so a file has one name however a program reaches it. */
+/** The effect of one operation. Symbolic links are resolved, so a file has one path however a program reaches it. */
 export interface FileStep {
-  /** The paths that it removes, moves, replaces or empties, with all that is below them. */
+  /** The paths that the operation removes, moves, replaces or empties, with everything below them. */
   readonly destroys: readonly string[];
-  /** The path that it writes to, or that a file is moved to. */
+  /** The path that the operation writes to, or moves a file to. */
   readonly target?: string;
-  /** Set if it moves this path to the target. */
+  /** For a move, the path that is moved to `target`. */
   readonly source?: string;
   /** Whether the target is incomplete while the call is under way. */
   readonly fills?: boolean;
@@ -45,8 +48,9 @@ export function stepOf(report: ReportOf<'file'>): FileStep | undefined {
 }
 
 /**
- * The same for a start of `rm`, `mv` and the like, also in a plain shell line such as `mv a.json a.bak && rm -r data`.
- * @param folderOf gives the working folder of the process that starts it
+ * Like `stepOf`, for a start of `rm`, `mv` and the like, also in a plain shell line such as `mv a.json a.bak && rm -r
+ * data`.
+ * @param folderOf gives the working folder of the parent process
  */
 export function stepOfProgram(
   { argv }: ReportOf<'run'>,

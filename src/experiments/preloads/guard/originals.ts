@@ -9,10 +9,10 @@ const MAX_REMEMBERED = 200_000;
 const UNLISTED = new Set(['node_modules', '.git']);
 
 /**
- * What a run without faults does to a path that it destroys.
- * - `cleared`: it leaves it missing or empty, as it does a lock file.
- * - `rewritten`: it leaves it whole.
- * - `borrowed`: it puts other content there for a while, and then the old one back.
+ * What a run without faults does to a path that it empties, replaces, moves or removes.
+ * - `cleared`: the path ends up missing or empty, as a lock file does.
+ * - `rewritten`: the path ends up complete.
+ * - `borrowed`: the path has other content for a while, and then gets its old content back.
  * - `varies`: runs differ.
  */
 export type Habit = 'cleared' | 'rewritten' | 'borrowed' | 'varies';
@@ -38,7 +38,10 @@ export class Originals {
       }
   }
 
-  /** The first answer for a path stands. @param stats of what is there now */
+  /**
+   * Whether a path existed before the experiment. The first answer is remembered.
+   * @param stats describes what is at the path now
+   */
   has(path: string, stats: Stats | undefined): boolean {
     // A file system without times of birth gives 0.
     const existed = this.#existed.get(path) ?? (stats !== undefined && stats.birthtimeMs < this.#startMs + 1);

@@ -1,4 +1,4 @@
-/** What the guard of files learns from the reports of one process. */
+/** Passes the reports of one process on to the `FileGuard`, which restores files that a delay has damaged. */
 
 import type { Report } from '../protocol.ts';
 import type { FileGuard, FollowedProcess } from './file-guard.ts';
@@ -6,11 +6,11 @@ import { exitOf } from './writer.ts';
 
 export interface ProcessGuard {
   hear(report: Report): void;
-  /** Whether a delay could cost a file now. */
+  /** Whether delaying the process now could damage a file that has no copy. */
   isUnsafe(): boolean;
   /** @returns what to call when the operation goes on */
   hold(): () => void;
-  /** Notes that it has crashed after a delay, without its clean-up. */
+  /** Notes that the process has crashed after a delay, without running its clean-up. */
   noteCrash(): void;
   begin(call: number): void;
   /** @param pid of the program that the call has run */

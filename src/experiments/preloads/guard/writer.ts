@@ -1,11 +1,14 @@
-/** A process that may change files, and how it ended. */
+/** Tracks a writer, which is a process that may change files, and decides whether a delay caused the writer's end. */
 
 import { readlinkSync } from 'node:fs';
 import { nowMs } from '../../clock.ts';
 import { orUndefined } from '../../machine/or-undefined.ts';
 import type { FileStep } from './file-steps.ts';
 
-/** Processes that are killed together are seen to end this far apart. */
+/**
+ * Processes that are killed together may be seen to end up to 100 ms apart. If a delayed process ends at 5,000 ms,
+ * another that ended at 4,950 ms counts as ended with it.
+ */
 const TOGETHER_MS = 100;
 
 /** The delays of the run. */
@@ -13,7 +16,7 @@ export interface DelayState {
   readonly areActive: boolean;
   readonly areRecent: boolean;
   isPaused(name: string): boolean;
-  /** Ends those that are active. */
+  /** Ends the active delays. */
   release(): void;
 }
 
@@ -23,13 +26,16 @@ export class Writer {
   readonly name: string;
   readonly pid: number;
   readonly isCommand: boolean;
-  /** Its calls that change files and are not done, by their numbers. One that is held has not begun. */
+  /** The unfinished calls that change files, by number. A held call has not begun. */
   readonly calls = new Map<number, { readonly step: FileStep; hasBegun: boolean }>();
-  /** The number of its operations that are held. */
+  /** The number of held operations. */
   held = 0;
-  /** Set if it was paused, or delayed when the command ended, until it reports again. The test may have just killed it. */
+  /**
+   * Set if the process was paused, or was delayed when the command ended, and has not reported since. The test may have
+   * just killed the process.
+   */
   isUnheard = false;
-  /** Set if it has crashed after a delay, without its clean-up. */
+  /** Set if the process has crashed after a delay, without running its clean-up. */
   hasCrashed = false;
   /** Known for the command, and for a process whose parent has a preload. */
   exit: Exit | undefined;
@@ -43,7 +49,7 @@ export class Writer {
     this.isCommand = isCommand;
   }
 
-  /** Only Linux tells whether it has changed its folder. */
+  /** The current working folder on Linux. Other systems do not show it, so the initial folder is used there. */
   get workingFolder(): string | undefined {
     return orUndefined(() => readlinkSync(`/proc/${this.pid}/cwd`)) ?? this.#firstFolder;
   }
@@ -56,7 +62,7 @@ export class Writer {
     return this.held > 0 || delays.isPaused(this.name);
   }
 
-  /** @returns whether it was delayed */
+  /** Notes that the process has ended. @returns whether the process was delayed then */
   noteEnd(delays: DelayState): boolean {
     const { areActive: inDelay, areRecent: afterDelay } = delays;
     const wasDelayed = this.isDelayed(delays) || (this.isUnheard && afterDelay);
@@ -65,9 +71,9 @@ export class Writer {
   }
 
   /**
-   * How a delay ended it, if one may have: `killed` at any point of its work, or `failed` by an error of its own. It
-   * need not be the one that was held, since it may have waited for that one, or have been killed with it.
-   * @param cutMs since when the processes of the run were being ended because of a delay
+   * Says how a delay may have ended this process: `killed` at any point of its work, or `failed` by its own error. The
+   * process need not have been held itself: it may have waited for the held process, or have been killed with it.
+   * @param cutMs the time from which the processes of the run were being ended because of a delay
    */
   cutShort(cutMs: number): 'killed' | 'failed' | undefined {
     if (this.#end === undefined) return undefined;
@@ -79,7 +85,7 @@ export class Writer {
     return isAfterCut || (this.exit === 'signaled' && afterDelay) ? 'killed' : undefined;
   }
 
-  /** Whether a call of it has begun to fill a path, and is not done. */
+  /** Whether a call of this process has begun to write a path, and has not finished. */
   isFilling(path: string): boolean {
     return this.calls
       .values()
