@@ -60,16 +60,16 @@ const named = process.argv
   .map((path) => posix.normalize(path.replaceAll('\\', '/')).replace(/\/$/, ''));
 const missing = named.find((path) => !existsSync(path));
 if (missing) {
-  console.error(`${missing} does not exist. Name a file or folder from the root of the repository.`);
+  process.stderr.write(`${missing} does not exist. Name a file or folder from the root of the repository.\n`);
   process.exit(2);
 }
 const paths = named.length > 0 ? named : changedFiles();
 const files = [...new Set(paths.flatMap(testsOf))];
 if (files.length === 0) {
-  console.error(
+  process.stderr.write(
     paths.length === 0
-      ? 'Nothing has changed since the last commit. Name a file or folder: npm run test:quick -- src/formats'
-      : 'No quick test covers these files. npm test and npm run test:full have the tests that need a build.',
+      ? 'Nothing has changed since the last commit. Name a file or folder: npm run test:quick -- src/formats\n'
+      : 'No quick test covers these files. npm test and npm run test:full have the tests that need a build.\n',
   );
   process.exit(named.length > 0 ? 2 : 0);
 }
