@@ -9,7 +9,8 @@ import { CLI } from './built-program.ts';
 
 const OLD = '{"customers":["ada","ben"]}';
 const FOREVER = 3_600_000;
-const PUT_BACK = /dsdebug: a process ended during or after a delay and left (.+) missing, empty or unfinished, so/;
+const PUT_BACK =
+  /dsdebug: a process ended during or after a delay and left (.+) missing, empty or unfinished, so/;
 const hasPython =
   spawnSync('python3', ['-c', 'import sys; sys.exit(sys.version_info < (3, 10))']).status === 0;
 const PATIENCE = { timeout: 50_000, interval: 20 };
