@@ -65,10 +65,13 @@ const requestFacts = ({ facts = [] }: AnalyzeLogsAnswer) =>
 const suspectedServices = ({ suspects = [] }: AnalyzeLogsAnswer) =>
   suspects.map(({ component }) => component.split('-')[0]).sort();
 
-/** The bad and all requests in the first fact about them, or in the verdict if a failed span's row replaces it. */
+const failedOfSuspect = ({ suspects = [] }: AnalyzeLogsAnswer) =>
+  suspects[0]?.why.find((reason) => / failed [\d,]+ of /.test(reason));
+
+/** The bad and all requests in the first fact about them. Without one, the first suspect or the verdict has them. */
 const figures = (answer: AnalyzeLogsAnswer) =>
   /([\d,]+) of ([\d,]+)/
-    .exec(requestFacts(answer)[0] ?? answer.verdict)
+    .exec(requestFacts(answer)[0] ?? failedOfSuspect(answer) ?? answer.verdict)
     ?.slice(1)
     .map((figure) => Number(figure.replaceAll(',', ''))) ?? [];
 
