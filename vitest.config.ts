@@ -44,8 +44,8 @@ export default defineConfig(({ mode }) => {
   const running = {
     globalSetup: './test/temporary-cache.ts',
     reporters: ['default', './test/closing-line-reporter.ts'],
-    // By default Vitest leaves one core unused, which is half of a small machine.
-    maxWorkers: availableParallelism(),
+    // By default Vitest leaves one core unused. The tests of `npm test` wait for a third of their time, so they get a worker more.
+    maxWorkers: availableParallelism() + Number(mode === 'built'),
   };
   // Of the tests that need real servers or a browser, one runs at a time.
   if (mode === 'servers' || mode === 'pages') {
