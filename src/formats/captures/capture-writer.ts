@@ -1,4 +1,8 @@
-/** Writes a capture in a hidden folder and renames it into place, so that readers see all of it or nothing. */
+/**
+ * Writes a capture: a folder of files that were fetched from a source such as Loki, with a manifest that
+ * lists them. The capture is written in a hidden folder and renamed into place, so that readers see all of it
+ * or nothing.
+ */
 
 import { createHash, randomBytes } from 'node:crypto';
 import { appendFileSync, constants, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
@@ -11,8 +15,9 @@ import { isIgnoredFolder } from '../files/walk-folder.ts';
 import type { CaptureEntry } from './entry.ts';
 import { workName } from './retention.ts';
 
-/** The other tools read at most 20,000 files. */
+/** The analyses read at most 20,000 files, so two full captures still fit in one call. */
 export const MAX_CAPTURE_FILES = 10_000;
+/** Keeps a name, with its extension and a hash, below the 255 bytes that file systems allow. */
 const MAX_SEGMENT_CHARS = 120;
 const RESERVED_ON_WINDOWS = /^(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)/i;
 
@@ -26,7 +31,7 @@ export class CaptureWriter {
   readonly #work: string;
   readonly #earlier: string;
   readonly #files = new Map<string, CaptureFile>();
-  /** In lower case, since some file systems ignore case. */
+  /** The file names in use, in lower case, since some file systems ignore case. */
   readonly #names = new Set<string>();
   #isContinued = false;
 
@@ -54,7 +59,7 @@ export class CaptureWriter {
     }
   }
 
-  /** Appends all entries, or none if they would exceed a limit. Returns that limit. */
+  /** Appends all entries, or none if they would exceed a limit. Returns the limit that would be exceeded. */
   append(entries: readonly CaptureEntry[], maxBytes: number): 'bytes' | 'files' | undefined {
     const parts = new Map<string, { texts: string[]; records: number }>();
     for (const { file, text, records = 1 } of entries) {

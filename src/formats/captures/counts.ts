@@ -1,4 +1,8 @@
-/** The counts file of a reduced capture. It says what its logs leave out, by node, template and time bucket. */
+/**
+ * Defines the counts file of a reduced capture. A capture is a folder of fetched logs, and a reduced capture
+ * stores only some of the records. The counts file says how many records were omitted, by node, template (the
+ * fixed words of a message) and time bucket. A step is one time interval of the fetch.
+ */
 
 import { z } from 'zod';
 import { META_FOLDER } from '../files/capture-layout.ts';
@@ -9,7 +13,10 @@ export const COUNTS_FILE = 'counts.jsonl';
 const count = z.number().int().nonnegative();
 
 const seriesSchema = z.object({
-  /** The first lines of its records that are in the file, from 0 for the step's first line. Empty for mixed records. */
+  /**
+   * Where the template's stored records start, counted from 0 for the step's first line. Empty if the series
+   * mixes templates.
+   */
   lines: z.array(count),
   firstMs: z.number(),
   lastMs: z.number(),
@@ -37,7 +44,10 @@ export type OmittedTemplate = z.infer<typeof seriesSchema>;
 /** One line of the file: one node in one step of a fetch. The steps of a node are in time order. */
 export type StepCounts = z.infer<typeof stepSchema>;
 
-/** The entry for a step. It belongs on the page with the step's records, so that neither is stored alone. */
+/**
+ * The line of the counts file for a step. Append it in the same call as the step's records, so that neither
+ * is stored alone.
+ */
 export function countsEntry(step: StepCounts): CaptureEntry {
   return { file: [META_FOLDER, COUNTS_FILE], text: JSON.stringify(step), records: 0 };
 }

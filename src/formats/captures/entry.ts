@@ -1,4 +1,7 @@
-/** What a source hands to a capture. */
+/**
+ * The types in which a source, such as Loki, hands its data to a capture, which is the folder of files that a
+ * fetch stores.
+ */
 
 export type TelemetrySignal = 'logs' | 'traces' | 'metrics';
 

@@ -1,3 +1,7 @@
+/**
+ * Turns a log record from a source such as Loki into lines of a capture, which is the folder of files that a
+ * fetch stores. The lines are in formats that the log parsers already read.
+ */
 import { isObject, parseJson } from '#common/json';
 import type { CaptureEntry } from './entry.ts';
 
@@ -16,7 +20,9 @@ export interface StoredLog {
   sender?: Readonly<Record<string, unknown>>;
 }
 
-/** Formatting a date is slow, and consecutive records mostly share their second. */
+/**
+ * The last formatted second. Formatting a date is slow, and consecutive records mostly share their second.
+ */
 let last = { second: -1n, text: '' };
 
 /** `2026-11-02T10:00:00.123456789Z` */
@@ -27,7 +33,7 @@ export function formatNanos(timeNs: bigint): string {
   return `${last.text}.${String(timeNs % 1_000_000_000n).padStart(9, '0')}Z`;
 }
 
-/** JSON, or a time of day near the start. */
+/** Matches a text that has its own header: JSON, or a time of day within about the first 100 characters. */
 const OWN_HEADER = /^(?:\{|.{0,100}?\d\d:\d\d:\d\d)/;
 /** A line's own level is among its first characters. */
 const LEVEL_CHARS = 100;

@@ -1,4 +1,7 @@
-/** Reads the counts files of the reduced captures that some logs belong to. */
+/**
+ * Reads the counts files that belong to some logs. A capture is a folder of fetched logs. A reduced capture
+ * stores only some of the records, and its counts file says how many were omitted.
+ */
 
 import { join } from 'node:path';
 import { errorReason } from '#common/errors';
@@ -29,7 +32,7 @@ export async function readCounts(
     const nameOf = new Map(manifest.files.map(({ key, name }) => [key, names.get(join(folder, name))]));
     const path = join(folder, META_FOLDER, COUNTS_FILE);
     const bytes = manifest.files.find(({ name }) => join(folder, name) === path)?.bytes;
-    // Only its spans were reduced.
+    // A reduced capture without a counts file has had only its spans reduced.
     if (bytes === undefined) continue;
     const addStep = (line: string): void => {
       const step = parseCounts(line);

@@ -1,4 +1,7 @@
-/** Lists the stored captures and removes those that are too old or do not fit. */
+/**
+ * Lists the stored captures, which are the folders of data fetched from sources such as Loki, and removes
+ * those that are too old or exceed the size limit.
+ */
 
 import { existsSync, lstatSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -21,7 +24,7 @@ export function workName(role: 'part' | 'old', tag: string, capture: string): st
   return `.${role}-${process.pid}-${tag}-${capture}`;
 }
 
-/** Newest first. */
+/** The captures in a folder, newest first. */
 export function listCaptures(folder: string): StoredCapture[] {
   if (ownFolder(folder) === undefined) return [];
   return readdirSync(folder)

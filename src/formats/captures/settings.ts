@@ -1,3 +1,7 @@
+/**
+ * Reads from the environment where captures (folders of data fetched from sources such as Loki) are kept, and
+ * their limits.
+ */
 import { join } from 'node:path';
 import { cacheSettings } from '#common/cache/settings';
 import { MIB } from '#common/quantity';
@@ -8,7 +12,10 @@ const HOUR_MS = 3_600_000;
 /** Where captures are kept, and for how long. */
 export interface CaptureSettings {
   folder: string;
-  /** For all captures together. One may take half of it, so that an incident and its baseline both fit. */
+  /**
+   * The size of all captures together. One capture may take half, so that an incident and its baseline both
+   * fit.
+   */
   limitBytes: number;
   maxAgeMs: number;
 }

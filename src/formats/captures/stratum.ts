@@ -1,17 +1,27 @@
-/** What a span of a reduced capture says about the spans that stayed in the source. */
+/**
+ * Reads and writes the sampling data of a span. A reduced capture is a fetch that stores only a sample of the
+ * traces. The source divides its spans into groups, called strata, and a stored span says how many spans its
+ * stratum has.
+ */
 
 import type { JsonObject } from '#common/json';
 
 /** The member of a span's JSON that holds its `Stratum`. */
 const STRATUM_MEMBER = 'dsdebug.stratum';
 
-/** The spans of one kind in one period. The source counted them, and drew the trace of one at random. */
+/**
+ * The spans of one kind in one period. The source counted these spans, and drew one at random to fetch its
+ * trace.
+ */
 export interface Stratum {
   /** Equal for spans of one operation, outcome and band of duration, or for rare kinds that were counted together. */
   readonly kind: string;
   /** Tells the periods of a kind apart. */
   readonly part: number;
-  /** Zero for a span outside the window or the selector, which came only with its trace. */
+  /**
+   * The number of spans. Zero for a span outside the time window or the selector, which came only with its
+   * trace.
+   */
   readonly count: number;
   /** The first and last start. */
   readonly startMs: number;
@@ -20,7 +30,7 @@ export interface Stratum {
   readonly isDrawn: boolean;
 }
 
-/** Undefined if the span has none, or a damaged one. */
+/** The stratum of a span. Undefined if the stratum is missing or damaged. */
 export function readStratum(span: JsonObject): Stratum | undefined {
   const given = span[STRATUM_MEMBER];
   if (!Array.isArray(given)) return undefined;

@@ -1,3 +1,7 @@
+/**
+ * The input buffer of the streaming JSON reader. It keeps the bytes of an unfinished value until the next
+ * chunk arrives.
+ */
 import { isAscii } from 'node:buffer';
 
 /** Joins input chunks in a reusable buffer. */

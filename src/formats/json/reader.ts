@@ -1,4 +1,9 @@
-/** Streamed JSON. This is a hot path, on which libraries take 1.7 to 6 times as long. */
+/**
+ * A streaming JSON reader that continues after damage. A document is a top-level value. The caller's visitor
+ * (`visitor.ts`) chooses which objects and arrays to enter, and gives each a `Place`, its own note of the
+ * position. A defect is damage in the input. This is a hot path, on which libraries take 1.7 to 6 times as
+ * long.
+ */
 
 import {
   CARRIAGE_RETURN,
@@ -18,12 +23,12 @@ import { ChunkBuffer } from './chunk-buffer.ts';
 import { allowsValue, decodeString, parseWord, ValueScanner } from './scan.ts';
 import { ELEMENT, type JsonDefect, type JsonOptions, type JsonToken, type JsonVisitor } from './visitor.ts';
 
-/** An open object or array, or the level of documents. */
+/** An open object or array, or the top level, which is treated as an array of documents. */
 interface Nesting<Place> {
   readonly parent: Nesting<Place> | undefined;
   readonly place: Place;
   readonly isArray: boolean;
-  /** Whether it is an object or inside one. */
+  /** Whether this level is an object or is inside an object. */
   readonly isInObject: boolean;
   /** The key of the next value; undefined until its name is read. */
   key: string | undefined;
@@ -31,7 +36,10 @@ interface Nesting<Place> {
   isEmpty: boolean;
 }
 
-/** The text of a piece this small dies young, which keeps the heap small. */
+/**
+ * Input is scanned in pieces of this size. Their decoded text is garbage-collected early, which keeps the
+ * heap small.
+ */
 const PIECE_BYTES = 64 * 1024;
 /** The bytes that `documentStart` gets to see. */
 const START_BYTES = 32;
@@ -292,7 +300,10 @@ export class JsonReader<Place> {
     }
   }
 
-  /** Whether more is open than arrays of documents. */
+  /**
+   * Whether an object or an unfinished container is open. Entered arrays that only list documents do not
+   * count.
+   */
   #isInDocument(): boolean {
     return this.#nesting.isInObject || (this.#isInValue && this.#value.depth > 0);
   }

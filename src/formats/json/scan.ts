@@ -1,4 +1,7 @@
-// Finds the ends of JSON values in bytes, and decodes them.
+/**
+ * Finds the ends of JSON values in bytes, and decodes strings, numbers and literals, for the streaming reader
+ * in `reader.ts`.
+ */
 import {
   BACKSLASH,
   CLOSE_BRACE,
@@ -54,7 +57,8 @@ export class ValueScanner {
       this.isDone = end < bytes.length;
       return end;
     }
-    // This is the hot loop. V8 is fastest with literal codes.
+    // This is the hot loop, and V8 is fastest with literal codes: 10 is a line feed, 34 a quote, 92 a
+    // backslash, 91 and 93 are square brackets, and 123 and 125 are braces.
     const end = bytes.length;
     let { depth, isInString, isEscaped } = this;
     let at = from;
@@ -89,7 +93,10 @@ function matchesString(text: string, bytes: Buffer, from: number): boolean {
 }
 
 const MAX_RECENT_CHARS = 32;
-/** Names and short values repeat, and a new string takes far longer to make and to use as the name of a property. */
+/**
+ * A cache of short strings, by hash. Names and short values repeat, and a new string takes far longer to make
+ * and to use as the name of a property.
+ */
 const recent: string[] = new Array<string>(1024).fill('');
 
 /** The string whose quotes are at `start` and `end - 1`. Undefined if it is invalid. */
@@ -97,6 +104,7 @@ export function decodeString(bytes: Buffer, start: number, end: number): unknown
   let hash = 0;
   for (let at = start + 1; at < end - 1; at++) {
     const byte = bytes[at] ?? 0;
+    // Escapes, control characters and bytes beyond printable ASCII (126 is `~`) need the full parser.
     if (byte < SPACE || byte > 126 || byte === BACKSLASH)
       return parseJson(bytes.toString('utf8', start, end));
     hash = (hash * 31 + byte) & 0xffffff;

@@ -4,6 +4,7 @@
 export function endOfString(text: string, start: number): number {
   for (let at = text.indexOf('"', start + 1); at >= 0; at = text.indexOf('"', at + 1)) {
     let before = at - 1;
+    // A quote ends the string only after an even number of backslashes (code 92).
     while (before > start && text.charCodeAt(before) === 92) before--;
     if ((at - before) % 2 === 1) return at + 1;
   }
@@ -37,7 +38,10 @@ export function quoteNonFinite(text: string): string {
 const HAS_LONG_ID = /(?:id|trace|span)"\s{0,8}:\s{0,8}-?\d{16}/i;
 const LONG_ID = /(?<=(?:id|trace|span)"\s{0,8}:\s{0,8})-?\d{16,40}(?![\w.])/gi;
 
-/** Turns ids that are integers beyond 2^53 into strings. Parsing would round them, and neighbors would become one. */
+/**
+ * Turns ids that are integers beyond 2^53, which has 16 digits, into strings. Parsing would round them, and
+ * different ids would become equal.
+ */
 export function quoteLongIds(text: string): string {
   if (!HAS_LONG_ID.test(text)) return text;
   return replaceOutsideStrings(text, LONG_ID, (id) => (Number.isSafeInteger(Number(id)) ? id : `"${id}"`));

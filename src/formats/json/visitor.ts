@@ -1,3 +1,8 @@
+/**
+ * The interface between the streaming JSON reader (`reader.ts`) and its callers. A document is a top-level
+ * value, and a defect is damage in the input, which the reader reports before it continues.
+ */
+
 /** The key of array elements and of documents. */
 export const ELEMENT = '*';
 

@@ -1,4 +1,4 @@
-/** The parameters that the tools share which read files with timestamps. */
+/** The parameters shared by the tools that read files with timestamps. */
 import { z } from 'zod';
 import { flag } from '#common/flags';
 import { DATE_ORDERS } from './times/numeric-date.ts';

@@ -1,3 +1,7 @@
+/**
+ * Finds log files that are copies of other files in the same input, so that their records are not counted
+ * twice.
+ */
 import { takeTurns } from '#common/take-turns';
 import { type Located, readPart } from '../files/content.ts';
 import { readRotation } from '../files/rotation.ts';
@@ -11,7 +15,10 @@ const MIN_PREFIX_BYTES = 2_048;
 const MAX_COMPARED = 8;
 const CHUNK_BYTES = 4 * 2 ** 20;
 
-/** A word or a date in a name that tells of collecting a log, and not of its writer. */
+/**
+ * A word or a date in a file name that marks a copy, such as `backup` or `(1)`, and does not name the program
+ * that wrote the log.
+ */
 const OF_COPY =
   /(?<![a-z])(?:cop(?:y|ies)|dup(?:licate)?|backups?|bak|old|new|orig(?:inal)?|saved|previous|current|latest|errors?|all|combined|bundle|collect(?:ed|ion)?|dump|snapshot|export|download|archive|capture)(?![a-z])|\(\d{1,3}\)|20\d\d-?[01]\d-?[0-3]\d/i;
 
@@ -57,7 +64,8 @@ function areReplicas(path: string, other: string): boolean {
     const names = [name, others[depth] ?? ''];
     const [a = [], b = []] = names.map((text) => text.split(/[\s._-]+/));
     const [onlyA, onlyB] = [a.filter((word) => !b.includes(word)), b.filter((word) => !a.includes(word))];
-    // Two bundles may share the word, but a service that is called `backup` has numbered logs of its own.
+    // In folder names, a word such as `backup` counts even if both names have it. In file names it counts
+    // only if one name lacks it, because `backup-1.log` and `backup-2.log` are replicas of a service.
     const isOfCopy = OF_COPY.test((depth < parts.length - 1 ? names : [...onlyA, ...onlyB]).join(' '));
     return onlyA.length > 0 && onlyB.length > 0 && !isOfCopy;
   };

@@ -1,3 +1,8 @@
+/**
+ * The types that all log readers share: a record (`LogEvent`), a log file, and the report on reading a file.
+ * A header is the start of a record, with its time and level. An envelope is what a collector, such as Docker
+ * or syslog, puts around a program's line. A node is the process, pod or machine that wrote a record.
+ */
 import type { Content } from '../files/content.ts';
 import type { DateOrder, FileDateOrders } from './times/numeric-date.ts';
 
@@ -32,7 +37,7 @@ export interface LogEvent {
   rest: string[] | undefined;
   /** The numbers of the lines in `rest`, if lines of other writers are between them. */
   restLines?: number[];
-  /** Whether it has more lines than `rest` holds. */
+  /** Whether the record has more lines than `rest` holds. */
   isCut?: boolean;
   /** The lines as the program wrote them. Set if the file adds colors, an envelope or a header on each trace line. */
   own?: OwnLines | undefined;
@@ -52,7 +57,10 @@ export interface Resource {
   host: string | undefined;
   /** Whether the names come from metadata, which always means the writer. A program's own `host` may mean a peer. */
   isDeclared: boolean;
-  /** Set if they come from the OTLP copies of other records in the file, which ties the two files to one node. */
+  /**
+   * Set if the names come from OTLP copies of other records of this file, which ties the file and the export
+   * to one node.
+   */
   isFromExport?: true;
 }
 
@@ -85,15 +93,18 @@ export interface LogFile {
   /** `name` without rotation and compression: `app.log.2.gz`, `app.log.1` and `app.log` are one log, `app.log`. */
   source?: string;
   /**
-   * Set if it holds the state of a cluster. Its records are then its events and journal lines, unless `onlyLogs` is
-   * set, and the logs between its sections. Ages count back from `takenMs`.
+   * Set if the file holds the state of a cluster. Its records are then the logs between its sections and,
+   * unless `onlyLogs` is set, its events and journal lines. Ages count back from `takenMs`.
    */
   state?: { takenMs?: number; onlyLogs?: boolean };
   /** The lines that belong to thread dumps. */
   dumpLines?: ReadonlySet<number>;
   /** The zone of timestamps that have none, if its last write or its envelopes prove it (`UTC+02:00`). */
   timezone?: string;
-  /** A zone in which it would start or end with the other logs. That is no proof, so it is only mentioned. */
+  /**
+   * A zone in which this file would start or end with the other logs. That is no proof, so the zone is only
+   * mentioned.
+   */
   fittingZone?: string;
   /** How its numeric dates are read; set once, so that every pass reads them alike. */
   dates?: FileDates;
@@ -141,7 +152,7 @@ export interface FileReport {
   topics?: ReadonlyMap<string, WarningTopic>;
 }
 
-/** What a warning about a file says, where some answers say that in their own words or have no use for it. */
+/** The subject of a warning about a file. Answers use the topic to reword the warning or leave it out. */
 export type WarningTopic = 'assumed-zone' | 'fitting-zone' | 'plain-lines' | 'misread' | 'no-times';
 
 /** Whether a level is a warning or worse. */

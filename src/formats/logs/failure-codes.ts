@@ -1,10 +1,17 @@
-/** The numbers that are part of a failure: exit codes, signals, error numbers and statuses. Templates leave them out. */
+/**
+ * Finds the numbers that identify a failure: exit codes, signals, error numbers and statuses. A template (a
+ * message without its variable parts) omits them, although `exit code 1` and `exit code 137` are different
+ * failures.
+ */
 
 import { distinct } from '#common/collections';
 
 const MAX_CODES_IN_RECORD = 6;
 
-/** Not part of an id, an address, a time or a fraction, and neither a count nor a quantity. */
+/**
+ * A number that can be a code: not part of an id, an address, a time or a fraction, and neither a count nor a
+ * quantity.
+ */
 const CODE = String.raw`(-?\d{1,10}|0x[\da-f]{1,8}|\d\d[a-z]\d\d)(?![\w%-]|[.:,]\d|/\d| (?:of|m?s|[kmg]i?b|(?!was\b|has\b)[a-z]{1,20}[^\Wsui]s)\b)`;
 const NAME =
   String.raw`(?:\b|(?<=_)|(?<=exit|err|error|status|return|response|http|grpc))` +
@@ -25,6 +32,7 @@ const COMPARED = new RegExp(
 );
 const WHOLE_STATUS = new RegExp(`^${STATUS}$`);
 const ANY_NAME = new RegExp(`${NAME}\\b`, 'i');
+/** Two compared numbers are codes if a name such as `status` is within this many characters before them. */
 const NAME_CHARS = 40;
 
 /** The codes in a text, in their order. */

@@ -1,3 +1,9 @@
+/**
+ * Creates the `FormatContext` of a log file: the state that the parsers share while they read it. The first
+ * and last bytes of the file (its head and tail) show what single lines cannot: the year or date that
+ * timestamps omit, whether the file is all JSON, and its margin, which is a prefix of every line such as a
+ * line number.
+ */
 import { type ReadLinesOptions, readLines } from '../files/read-lines.ts';
 import type { LogFile } from './event.ts';
 import type { FormatContext } from './parsers/format.ts';
@@ -14,7 +20,10 @@ export const DEFAULT_ZONE = 'UTC';
 export const END_LINES = 300;
 /** The most that is read in search of a file's first lines. A compressed file may hold gigabytes without one. */
 const MAX_PROBED_BYTES = 16 * 2 ** 20;
-/** How far into a log of times of day a dated line is looked for, before its end is. */
+/**
+ * If a log's timestamps have no date, this many bytes at its start are searched for a dated line, and then
+ * its tail.
+ */
 const MAX_DATE_BYTES = 4 * 2 ** 20;
 
 /**

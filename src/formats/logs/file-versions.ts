@@ -1,3 +1,7 @@
+/**
+ * Detects whether log files have changed since an earlier call, so that results can be reused, or extended if
+ * the files have only grown.
+ */
 import { createHash } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { errorReason, GroupedWarnings } from '#common/errors';
@@ -96,6 +100,7 @@ function digestVersions(
       stamps.set(path, { version, inode: ino, bytes: size });
       stable.update(`${path}\0${size}:${mtimeMs}\0`);
       exact.update(`${path}\0${version}\0`);
+      // A change time in whole multiples of 10 ms suggests a coarse clock, which could hide another write.
       if (ctimeMs % 10 === 0 && Date.now() - ctimeMs < COARSE_CLOCK_MS) isSettled = false;
     } catch (error) {
       stable.update(`${path}\0${errorReason(error)}\0`);

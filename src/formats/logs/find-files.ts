@@ -1,3 +1,10 @@
+/**
+ * Turns the paths that a user gives into the list of log files to read, with a reason for each file that is
+ * skipped. A capture is a folder fetched from a source such as Loki, and a recording is a folder written by a
+ * recorded command. A stream is a pipe or pasted text. A state file holds cluster objects, such as the output
+ * of `kubectl get`. A file is "named" if the user gave its own path, and "set apart" if it holds spans or
+ * metrics.
+ */
 import { basename, dirname, join, relative, sep } from 'node:path';
 import { GroupedWarnings } from '#common/errors';
 import { counted } from '#common/plural';
@@ -46,7 +53,9 @@ export interface FindOptions {
   mayBeEmpty?: boolean;
   /** The kind of a file that belongs in `others`. There may then be no log. */
   setApart?: (file: TextFile) => Promise<OtherKind | undefined>;
-  /** Those of the files that were set apart which turn out to be logs. It is called once they have their names. */
+  /**
+   * Returns the files that were set apart but turn out to be logs. Called once the files have their names.
+   */
   findLogs?: (others: readonly OtherFile[], hasLogsBeside: boolean) => Promise<ReadonlySet<LogFile>>;
 }
 
@@ -89,7 +98,7 @@ export interface FoundFiles {
   skipped: SkippedFile[];
   /** The captures that the files belong to. `warnings` says what they lack. */
   captures: Capture[];
-  /** What the captures and recordings lack, as clauses. Any makes a result partial. */
+  /** What the captures and recordings lack, as clauses. Any gap makes a result partial. */
   gaps: string[];
   /** The recordings that the files belong to. */
   recordings: RecordingState[];
@@ -197,7 +206,10 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
   };
 }
 
-/** The folders of a repeated command are stretches of time, not nodes: their files of one name are one log. */
+/**
+ * Each run of a repeated command has a folder. These folders are periods and not nodes, so their files of the
+ * same name form one log.
+ */
 function joinRepeats(files: readonly LogFile[], recordings: readonly RecordingState[]): void {
   const runs = new Set(recordings.flatMap(({ folder, isRepeat }) => (isRepeat ? folder : [])));
   for (const file of files) if (runs.has(dirname(file.path))) file.source = basename(file.path);

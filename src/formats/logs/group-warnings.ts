@@ -1,3 +1,4 @@
+/** Merges the warnings from reading many log files, so that an answer states each problem once. */
 import { listAndCount } from '#common/shorten';
 
 const MAX_NAMES = 3;

@@ -1,4 +1,7 @@
-/** Reads some lines of any text file by their numbers. */
+/**
+ * Reads ranges of lines (windows) of a text file by line number, with secrets masked, to show the context of
+ * a cited line.
+ */
 
 import { NEWLINE } from '#common/chars';
 import { MIB } from '#common/quantity';
@@ -30,7 +33,10 @@ interface FoundLines {
 
 /** No answer has room for a longer line. */
 const MAX_LINE_BYTES = MIB;
-/** A header is recognized by the rows below it, a row may span lines, and the name of a secret may be far above it. */
+/**
+ * This many lines around a window are read too, for masking: a table's header is recognized by the rows below
+ * it, a row may span lines, and the name of a secret may be far above its value.
+ */
 const CONTEXT_LINES = 1_000;
 
 /** The lines in some windows. The chunks of the file between them are only counted. */

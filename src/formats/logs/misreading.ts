@@ -1,4 +1,8 @@
-/** Judges from its records, in any format, whether a file was understood. */
+/**
+ * Judges whether the parsers understood a log file, so that an answer can warn that its counts may be wrong.
+ * A doubt is a sign of misreading in one record, such as many timestamps inside it. A header is the time and
+ * level at the start of a record.
+ */
 
 import { sumBy } from '#common/counting';
 import { counted } from '#common/plural';
@@ -6,7 +10,7 @@ import type { FileReport, LogEvent } from './event.ts';
 import { CLOCK } from './parsers/text/timestamps.ts';
 import { isFrame } from './stack-trace.ts';
 
-/** Counts of what the records of a file leave unexplained. Those of its parts add up. */
+/** Counts of the signs of misreading in a file. The counts of a file's parts can be added. */
 export interface Doubts {
   /** The records that seem to be inside others, by their timestamps or levels. */
   merged: number;
@@ -31,19 +35,30 @@ export function sumDoubts(parts: readonly Doubts[]): Doubts {
   };
 }
 
-/** An ordinary record may have a few times: when something was created, changed and ended. */
+/**
+ * A record with this many times or levels is taken for several records. An ordinary record may have a few
+ * times: when something was created, changed and ended.
+ */
 const MIN_MERGED = 5;
-/** A shorter line has no room for that many records. */
+/** A shorter line has no room for `MIN_MERGED` records. */
 const MIN_MERGED_CHARS = 400;
+/** A record of this length, about 200 ordinary lines, may be a whole log that was read as one record. */
 const BULKY_CHARS = 16_000;
 /** Fewer doubtful records are a banner, or so few that an answer shows them all. */
 const MIN_DOUBTS = 10;
+/** Fewer lines in no known format are not worth a warning. */
 const MIN_PLAIN_RECORDS = 30;
-/** A file has far more lines than records from this ratio on. */
+/** A file is misread if it has this many unexplained continuation lines per record. */
 const LINES_PER_RECORD = 10;
-/** Under a header, fewer further lines may be settings or a query. */
+/**
+ * A record with a level may have this many continuation lines without raising a doubt, since they may be
+ * settings or a query.
+ */
 const MAX_DETAIL_LINES = 200;
-/** A record counts with at most this many, since one dump says nothing about hundreds of records around it. */
+/**
+ * One record adds at most this many lines to `joined`, since one dump says nothing about hundreds of records
+ * around it.
+ */
 const MAX_JOINED_LINES = 1_000;
 
 /** A time of day, or a time since the epoch from 2014 to 2033. */
@@ -88,7 +103,10 @@ export function addDoubts(event: LogEvent, doubts: Doubts): boolean {
   return true;
 }
 
-/** Under a header, times alone or levels alone are data, unless they are on lines that could be records. */
+/**
+ * Estimates how many records a text holds. In a record with a time or a level, further times alone or levels
+ * alone are data, unless they are on lines that could be records.
+ */
 function countMerged({ timeMs, level }: LogEvent, text: string, lines: readonly string[]): number {
   const levels = count(LEVELS, text);
   if (timeMs === undefined && level === undefined) return Math.max(levels, count(TIMES, text));

@@ -1,3 +1,7 @@
+/**
+ * Recognizes text files that are not logs, such as documents, configuration and code, so that a search of a
+ * folder can skip them.
+ */
 import type { Located } from '../files/content.ts';
 import { fileHead } from './parsers/probe/file-ends.ts';
 
@@ -7,7 +11,7 @@ const DOCUMENT_NAME =
 /** Configuration, code, pages and keys, by their extension. */
 const SOURCE_NAME =
   /\.(?:conf|cfg|cnf|config|ini|toml|ya?ml|properties|env|hcl|tf|service|html?|s?css|svg|map|lock|[cm]?[jt]sx?|vue|py|rb|go|rs|java|kts?|scala|gradle|[ch](?:pp)?|cc|cs|php|swift|exs?|erl|lua|proto|sh|ps1|sql|patch|diff|snap|pem|crt|key|prom)$/i;
-/** The same by their name, or by their folder in a project or a support bundle. */
+/** Configuration, code and documents, by their name or by their folder in a project or a support bundle. */
 const SOURCE_PLACE =
   /(?:^|\/)(?:etc|proc|sys|docs?)\/|(?:^|\/)(?:README|LICENSE|Dockerfile|Makefile)[^/]{0,20}$/i;
 /** Settings and manifests in JSON: `package.json`, `tsconfig.base.json`, `appsettings.json`, `.eslintrc.json`. */
@@ -18,9 +22,14 @@ const DOTFILE_NAME = /(?:^|\/)\.(?:[\w-]{1,40}|env\.[\w.-]{1,40})$/;
 /** The text format of Prometheus. */
 const METRICS = /^# (?:HELP|TYPE) \w/;
 const CLOCK = /\d\d:\d\d:\d\d|(?<![\w.])1\d{9}/;
-/** A time counts within so many characters of a line. Minified code has one somewhere. */
+/**
+ * A time counts only within this many characters of a line's start, since minified code has a time somewhere.
+ */
 const MAX_HEADER_CHARS = 1_000;
-/** Despite its name, a file is a log if its first line and this share of the next have a time: `etcd.service`, `mail.example.sh`. */
+/**
+ * A file named like configuration or code (`etcd.service`, `mail.example.sh`) is still a log if its first
+ * line, and this share of its first lines, have a time.
+ */
 const TIMED_SHARE = 0.25;
 
 /** Whether a path is that of a document. Its examples of logs, objects and metrics are not those of any system. */

@@ -1,11 +1,14 @@
-// Finds what a program wrote in a line of a file, which may wrap it, escape it or bury it in metadata.
+/**
+ * Finds the text that a program wrote within a line of a log file, so that answers can quote it verbatim. A
+ * collector may have escaped the text, or put it in an envelope of metadata such as Docker's `{"log": ...}`.
+ */
 
 import { endOfString } from '../json/text.ts';
 import type { LogEvent } from './event.ts';
 import { unquote } from './parsers/text/pairs.ts';
 
 const JSON_START = /^\s{0,64}(?:\[ ?)?(?:[{"]|\d{1,20},)/;
-/** Fewer characters may occur in any attribute. */
+/** Shorter `words` are not searched for, since they may occur in any attribute. */
 const MIN_WORDS_CHARS = 6;
 const SEARCHED_CHARS = 120;
 /** The number of leading characters used to locate a message inside a line with color codes. */

@@ -1,4 +1,7 @@
-/** What had to be assumed or left out to read the records of a file. */
+/**
+ * Builds the warnings about what had to be assumed or left out to read a log file, such as its time zone or
+ * year.
+ */
 
 import type { FileReport, LogFile, WarningTopic } from './event.ts';
 import { DEFAULT_ZONE } from './file-context.ts';

@@ -1,3 +1,9 @@
+/**
+ * The step between reading the lines of a log and parsing them. A margin is a prefix of every line that is
+ * not part of the log, such as a line number. A header is here the row that names a table's columns. A pair
+ * is a setting whose name and value are on separate lines, so that only the name shows whether the value is a
+ * secret.
+ */
 import { HASH, skipSpaces } from '#common/chars';
 import { isValueLine, maskAboveName, SecretPairs } from '#common/safety/secrets/secret-names';
 import type { RowJoiner } from '../tables/rows.ts';

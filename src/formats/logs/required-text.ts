@@ -1,3 +1,8 @@
+/**
+ * Derives from a regular expression the literal text that every match must contain, so that a search can skip
+ * most lines without running the expression.
+ */
+
 /** An escape, a character class, the start of a group, a repetition or any other character, in RE2 syntax. */
 const TOKEN =
   /\\[pPx]\{[^}]*\}|\\[pP].|\\x..|\\\d{1,3}|\\.|\[\^?\]?(?:\[:\^?[a-z]+:\]|\\.|[^\]\\])*\]|\((?:\?P?<\w+>|\?[a-zA-Z-]*[:)])?|(?:[*+?]|\{\d+(?:,\d*)?\})\??|./gsu;
@@ -5,6 +10,10 @@ const REPETITION = /^(?:[*+?]|\{\d)/;
 const LITERAL = /^(?:[^\\.^$]|\\[^\da-zA-Z])$/u;
 /** Separates the parts of a text that need not be adjacent. */
 const GAP = ' ';
+/**
+ * Alternatives multiply: `(a|b)(c|d)` gives four texts. A part that would exceed this number requires
+ * nothing.
+ */
 const MAX_ALTERNATIVES = 8;
 
 /**

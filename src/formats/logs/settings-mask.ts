@@ -10,7 +10,10 @@ export type LineMask = (text: string) => string;
 /** Files that exist to hold passwords, and tell them from other words only by their position. */
 const PASSWORD_FILE = /(?:^|\/)[._]?(?:pgpass(?:\.conf)?|netrc|htpasswd)$/;
 
-/** Undefined for a log or a file of state. */
+/**
+ * The mask for a file's lines. Undefined for a log, and for a file of cluster state such as the output of
+ * `kubectl get`.
+ */
 export function settingsMask(file: LogFile): LineMask | undefined {
   if (file.state) return undefined;
   if (PASSWORD_FILE.test(file.name)) return (text) => (text.trim() === '' ? text : REDACTED);

@@ -1,3 +1,8 @@
+/**
+ * Recognizes the lines of stack traces from the common runtimes, and summarizes a trace as its exception, its
+ * deepest cause and its first frame in the application's code. A record's `own` lines are those that the
+ * program wrote, without a collector's additions.
+ */
 import type { LogEvent } from './event.ts';
 import { unhandledErrorOffset } from './parsers/crash.ts';
 import { leadingLevel } from './parsers/text/levels.ts';
@@ -46,7 +51,7 @@ const BARE_FRAME =
   /^(?:at (?:async |new )?[^\s(]{1,300}(?: \[as \S{1,80}\])? ?\(.{0,600}\)(?: in .{1,400}| ~?\[\S{1,200}\])?$|at (?:async )?\S{0,300}\.[a-z]{1,6}:\d[\d:]{0,12}$|from \S{1,300}:\d{1,7}:in |#\d{1,3} (?:\/|0x|\{main\})|\.\.\. \d{1,4} (?:more|common frames omitted)$)/;
 const PYTHON_FRAME = /^File "[^"]{1,400}", line \d/;
 const GO_LOCATION = /^\S{1,300}\.go:\d{1,7}(?: \+0x[\da-f]{1,8})?$/;
-/** What points at the line above it. */
+/** A line of carets or tildes that marks a place in the line above it. */
 export const POINTER = /^[\s|│]{0,400}[~^]{1,400}\s{0,8}$/;
 
 /** Whether a line is a frame, a caret or a fixed sentence of a stack trace. A log's header may have taken its indentation. */

@@ -1,4 +1,8 @@
-/** The records in a file of state: its events, the journal lines of its units, and any logs between its sections. */
+/**
+ * Extracts log records from a state file, which holds the output of commands such as `kubectl describe` or
+ * `systemctl status`, each as a section. The records are its Kubernetes events, the journal lines of its
+ * systemd units, and any log lines between its sections.
+ */
 
 import { emptySnapshot, type ObjectEvent } from '../objects/api-object.ts';
 import { readSection } from '../objects/read-state.ts';

@@ -1,4 +1,7 @@
-/** Parses a short text in memory, such as an excerpt in an argument. Files are read by the table. */
+/**
+ * Parses a short text in memory into log records, such as an excerpt in an argument. Files are read by
+ * `telemetry/table` instead.
+ */
 
 import { isUnterminated } from '../files/line-splitter.ts';
 import type { FileReport, LogEvent, LogFile } from './event.ts';

@@ -11,7 +11,10 @@ export interface TextSearch {
   test(line: string): boolean;
   /** Where the first match starts, or -1. */
   indexIn(line: string): number;
-  /** A line that matches has all the words of one of these. */
+  /**
+   * A matching line has all the words of at least one of these texts, which allows a quick test before the
+   * search.
+   */
   required: readonly string[];
   /** The size of a compiled regular expression. */
   instructions?: number;
@@ -42,7 +45,7 @@ export function isRegex(entry: string): boolean {
   return /^[imsgu]*$/.test(SLASHES.exec(entry)?.[2] ?? '-');
 }
 
-/** Like `textSearch`, for an entry of a list. One with unknown flags is a substring. */
+/** Like `textSearch`, for an entry of a list. An entry with unknown flags is a substring. */
 export async function entrySearch(entry: string, parameter: string): Promise<TextSearch> {
   return isRegex(entry) ? textSearch(entry, parameter) : substringSearch(entry);
 }

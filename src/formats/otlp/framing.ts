@@ -1,10 +1,14 @@
 /**
- * The layout of a file of OTLP protobuf. An export is a list of resources, so concatenated exports are one longer list.
- * The Collector's file exporter puts the length of each export before it, in four bytes, big-endian.
+ * Recognizes and splits a file of OTLP (OpenTelemetry's protocol) in protobuf. An export is a list of
+ * resources, each with the telemetry of one process, so concatenated exports are one longer list. The
+ * Collector's file exporter puts the length of each export before it, in four bytes, big-endian.
  */
 
 const PREFIX_BYTES = 4;
-/** The first byte of the length of an export below 128 MiB. */
+/**
+ * The highest first byte of the length prefix of an export below 128 MiB. A protobuf tag is at least 8, so
+ * the two cannot be confused.
+ */
 const MAX_PREFIX_LEAD = 7;
 /** The tags of the fields 1 and 2, when they hold a message or text. */
 const [FIRST, SECOND] = [0x0a, 0x12];
@@ -45,6 +49,7 @@ export function isOtlpProtobuf(head: Buffer): boolean {
     const key = inside(attribute, FIRST);
     return key !== undefined && inside(attribute, SECOND, key.end)?.end === attribute.end;
   }
+  // A resource without attributes is empty, or has only the 2 bytes of its count of dropped attributes.
   const scopes = (resource?.end ?? 0) - (resource?.start ?? 0) <= 2 && inside(entry, SECOND, resource?.end);
   return scopes ? inside(scopes, SECOND, inside(scopes, FIRST)?.end) !== undefined : false;
 }

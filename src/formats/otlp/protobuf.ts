@@ -1,4 +1,8 @@
-/** Decodes OTLP's protobuf encoding into the objects of its JSON encoding. */
+/**
+ * Decodes the protobuf encoding of OTLP, OpenTelemetry's protocol, into the objects of its JSON encoding, so
+ * that both have the same readers. A signal is traces, logs or metrics. An export nests resources, scopes and
+ * items, where an item is a span, a log record or a metric.
+ */
 
 import protobuf, { type Reader } from 'protobufjs/minimal.js';
 import { errorMessage } from '#common/errors';
@@ -59,7 +63,10 @@ for (const [message, text] of Object.entries(MESSAGES)) {
 for (const [signal, [name]] of Object.entries(LISTS))
   FIELDS.set(`export ${signal}`, Object.assign([], { 1: { name, type: signal, isRepeated: true } }));
 
-/** An export, resource and scope only hold lists, so their complete items are worth keeping after an error. */
+/**
+ * The depth of an item. The export, resources and scopes above it are stored before they are decoded, so that
+ * their complete items survive an error.
+ */
 const ITEM_DEPTH = 3;
 
 /**
@@ -93,6 +100,7 @@ function readMessage(
   const fields = FIELDS.get(type) ?? [];
   while (reader.pos < end) {
     const tag = reader.uint32();
+    // A tag has the wire type in its lowest 3 bits, and the field number above them.
     const wireType = tag & 7;
     const field = fields[tag >>> 3];
     if (tag < 8) throw new Error('a field has the number 0');

@@ -1,4 +1,7 @@
-/** The messages of OTLP 1.x, with the names that its JSON encoding gives their fields. */
+/**
+ * The protobuf messages of OTLP 1.x, OpenTelemetry's protocol, with the names that its JSON encoding gives
+ * their fields. `protobuf.ts` decodes by this table. A signal is traces, logs or metrics.
+ */
 
 export const SIGNALS = ['traces', 'logs', 'metrics'] as const;
 export type OtlpSignal = (typeof SIGNALS)[number];

@@ -4,7 +4,7 @@ import { maxBy, tally } from '#common/collections';
 import { splitValues } from './cells.ts';
 import { splitRows } from './rows.ts';
 
-/** The earlier one wins a tie. A comma comes late because it is also a decimal mark. */
+/** The earlier delimiter wins a tie. A comma comes late because it is also a decimal mark. */
 const DELIMITERS = ['\t', ';', ',', '|'];
 
 /** The delimiter that a line such as Excel's `sep=;` declares. Saving the file again may quote or pad that line. */

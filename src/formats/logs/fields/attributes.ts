@@ -1,4 +1,8 @@
-// The structured members of a record: which describe the event, which its error, and which only its writer.
+/**
+ * Sorts the members of a structured log record into those that describe the event, its error, and only its
+ * writer. The header is the record's time, level, process id, component and writer. An envelope is what a
+ * collector puts around a record.
+ */
 import { isObject, type JsonObject } from '#common/json';
 import type { LogEvent } from '../event.ts';
 import { findMembers } from '../parsers/json/members.ts';
@@ -43,7 +47,7 @@ export function pathOf({ key, parent }: RecordField): string[] {
   return parent === undefined ? [key] : [...pathOf(parent), key];
 }
 
-/** What collectors add to any record. */
+/** The names of members that log collectors add to any record. */
 const METADATA =
   /^(?:(?:kubernetes|k8s|ecs|telemetry|data_stream|orchestrator|elastic_agent|@metadata|beat|dd)(?:\.|$)|log\.(?:file|iostream|offset|origin|flags|record)|docker\.container_id|logtag$|_p$|@version$)/;
 /** Namespaces that OpenTelemetry and the Elastic Common Schema reserve for the writer. Other logs use them freely. */

@@ -1,3 +1,4 @@
+/** Reads a nested member of a structured log record, without failing if a level is missing. */
 import { isObject } from '#common/json';
 import type { LogEvent } from '../event.ts';
 

@@ -1,3 +1,7 @@
+/**
+ * Infers from the name of a log field what its values are, such as durations, positions, gauges or ids.
+ * Analyses use this to decide which numbers are worth comparing.
+ */
 import { unitOfSuffix } from '#common/quantity';
 
 /** What a field's name implies about its values. `factorMs` converts a duration to milliseconds. */
@@ -18,7 +22,10 @@ const IGNORED_WORDS = new Set(
   ).split(' '),
 );
 
-/** The id of a connection identifies a peer. A missing one was just not logged. */
+/**
+ * The id of a connection identifies a peer and is not a position: a gap in such ids only means that a
+ * connection was not logged.
+ */
 const CONNECTION_WORDS = new Set('connection conn socket session'.split(' '));
 const POSITION_WORDS = new Set('index idx offset lsn zxid seq sequence no number nr id'.split(' '));
 

@@ -1,4 +1,8 @@
-// The named values of a record, for the analysis and for queries.
+/**
+ * Looks up the values of a log record by name, for the analysis and for queries. A value may be a JSON
+ * member, a `key=value` pair, a table cell, a part of the header (such as the level), a number in the prose
+ * of the message, or a member of the envelope that a collector put around the record.
+ */
 
 import { isObject, type JsonObject, membersOf } from '#common/json';
 import { findUnit, parseQuantity } from '#common/quantity';
@@ -45,7 +49,10 @@ const SOURCES: readonly ((record: RecordValues) => JsonObject | undefined)[] = [
   }),
   ({ event }) => numbersInProse(event),
 ];
-/** The last sources: the header and the prose. */
+/**
+ * The number of entries at the end of `SOURCES` whose names the record does not write itself: the header and
+ * the prose.
+ */
 const DERIVED_SOURCES = 2;
 const MAX_DEPTH = 8;
 

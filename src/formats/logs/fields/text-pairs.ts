@@ -1,3 +1,4 @@
+/** Extracts `key=value` pairs from the free text of a log line, so that queries can use them as fields. */
 import { findUnit } from '#common/quantity';
 import { unquote } from '../parsers/text/pairs.ts';
 
@@ -9,6 +10,7 @@ const NEXT_PAIR = /[,;|][A-Za-z_][\w.-]{0,63}=/y;
 /** A unit written as a separate word: `took=12 ms`. */
 const UNIT_WORD = / ([A-Za-z]{1,12})(?![\w=:-])/y;
 const NUMBER = /^-?\d{1,15}(?:\.\d{1,15})?$/;
+/** This limit and the next bound the work on a very long line. */
 const MAX_VALUE_CHARS = 1000;
 const MAX_PAIRS = 200;
 

@@ -1,3 +1,7 @@
+/**
+ * Finds the trace, span and request ids in a log record, so that the record can be shown with its trace. A
+ * context is a string that carries several ids at once, such as W3C's `traceparent`.
+ */
 import { decodeBase64Id } from '#common/base64';
 import { asString } from '#common/json';
 import type { LogEvent } from '../event.ts';
@@ -45,7 +49,7 @@ const CONTEXTS: readonly RegExp[] = [
   /\[(?:[\w.-]{0,80},\s?)?([0-9a-f]{16,32}),\s?([0-9a-f]{16})(?:,|\])/i,
 ];
 
-/** Each of them has this. */
+/** A quick test that every match of `CONTEXTS` passes. */
 const ANY_CONTEXT = /[0-9a-f]{15}[-:,]|Root=|TID:/i;
 
 type FoundIds = Partial<Record<IdRole, string>>;
@@ -83,6 +87,7 @@ function keyRole(key: string): IdRole | undefined {
     .toLowerCase()
     .replace(/[_.-]/g, '');
   const role = KEYS.find(([, names]) => names.test(plain))?.[0];
+  // The limit bounds the memory if a log uses ids as keys.
   if (roleCache.size < 10_000) roleCache.set(key, role);
   return role;
 }

@@ -56,6 +56,7 @@ function readHostAndTag(text: string, parts: EventParts, context: FormatContext)
 /** Version, time, host, program, process, message id and structured data, whose quoted values may hold brackets. */
 const RFC_5424 =
   /^\d (\S{1,40}) {1,8}(\S{1,255}) {1,8}(\S{1,255}) {1,8}(\S{1,128}) {1,8}\S{1,128} {0,8}(?:-(?= |$)|(?:\[[A-Za-z\d](?:"(?:[^"\\]|\\.){0,4000}"|[^"\]]){0,4000}\]){1,40})? *\uFEFF?/;
+/** A priority is 8 times the facility (0 to 23) plus the severity (0 to 7). */
 const MAX_PRIORITY = 191;
 
 function readSyslogPriority(text: string, context: FormatContext): ReadResult {

@@ -19,7 +19,7 @@ const UNPAIRED = /^\((failed|rejected), unpaired\)$/;
 const NO_ANSWER = 'no answer: ';
 const LEVELS: Readonly<Record<string, Level>> = { failed: 'error', rejected: 'warn' };
 
-/** The fields of a message. Those from `outcome` on are only set for a reply. */
+/** The fields of a network message. The fields from `outcome` on are only set for a reply. */
 type WireFields = {
   from: string;
   to: string;

@@ -1,3 +1,8 @@
+/**
+ * Extracts the status, duration and upstream server from the access logs of proxies and load balancers. A
+ * layout is a function that parses the lines of one format. The upstream server is the one to which the proxy
+ * sent the request.
+ */
 import { CLIENT_LAYOUTS, FRAMEWORK_LAYOUTS } from './application-logs.ts';
 import {
   type Failure,
@@ -99,6 +104,7 @@ const combined: RequestLayout = (text) => {
   }
   const service = INGRESS.exec(added)?.[1];
   const [, upstream, next] = SERVERS.exec(added) ?? GROUP.exec(added) ?? [];
+  // If a second server was tried, the first one failed. Without a logged status for it, 502 is assumed.
   const first = next === undefined ? status : Number(FIRST_STATUS.exec(added)?.[1] ?? 502);
   const seconds = SECONDS.exec(added)?.[0];
   return {
@@ -132,5 +138,6 @@ export function findLayout(text: string): RequestLayout | undefined {
 
 /** urllib3 writes the host just before the request line, where an access log has the time. */
 function isUrllib3Line(text: string): boolean {
+  // 280 characters hold the longest scheme, host name and port that the pattern accepts.
   return /https?:\/\/[\w.-]{1,253}:\d{1,5} "$/.test(beforeRequest(text).slice(-280));
 }

@@ -1,3 +1,7 @@
+/**
+ * Extracts HTTP requests from the lines that web frameworks and HTTP clients log. A layout is a function that
+ * parses the lines of one format.
+ */
 import { parseDurationMs } from '#common/quantity';
 import { METHOD, type RequestLayout } from './served-request.ts';
 

@@ -1,3 +1,7 @@
+/**
+ * Chooses how to extract the request that a log record describes. The choice is made once for all records of
+ * a template, which are those with the same fixed words.
+ */
 import type { LogEvent } from '../event.ts';
 import { isWire } from '../parsers/wire.ts';
 import { findLayout } from './access-logs.ts';

@@ -1,18 +1,26 @@
+/**
+ * Groups request targets (`GET /books/32`) into routes (`GET /books/*`), so that requests can be compared by
+ * endpoint. The routes are learned from the requests, and a name is a path segment that stays literal.
+ */
 import type { ServedRequest } from './served-request.ts';
 
 /** A node in the trie of routes. */
 interface Branch {
   route: string;
   below: Map<string, Branch>;
-  /** Set once a name below it was not read. It may be any later name, whose route would then lack that request. */
+  /**
+   * Set once a target had `*` in place of a segment below this branch. The hidden segment could be any name
+   * seen later, whose route would then miss that request, so no new names are added.
+   */
   isClosed?: true;
 }
 
 export const ANY = '*';
 /** More distinct names than this at one path position are entities (articles, users), not routes. */
 const MAX_NAMES = 24;
+/** Bounds the memory for one service. */
 const MAX_BRANCHES = 256;
-/** The number of segments, counting the method. */
+/** The most segments in a route, counting the method. */
 const MAX_DEPTH = 7;
 /** A word, an API version or a framework's placeholder. Any other segment may be an id or a secret. */
 const NAME = /^(?:[A-Za-z_.:{}<>-]{1,24} ?|v\d\d?)$/;
@@ -26,7 +34,7 @@ export function withoutIds(target: string): string {
 
 const PROBE = /\b(?:GET|HEAD)\b.{0,40}\/(?:health|ready|readiness|live|liveness|ping|status|metrics)/;
 
-/** Whether a route or a request line is one that a platform asks for all the time. Such a request is no work. */
+/** Whether a route or a request line is a health check or a scrape of metrics, which is not real traffic. */
 export function isProbe(text: string): boolean {
   return PROBE.test(text);
 }

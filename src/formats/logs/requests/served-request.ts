@@ -1,3 +1,7 @@
+/**
+ * Defines the request that a log record describes, and the helpers that all readers of request logs share.
+ * The upstream server is the one to which a proxy sent the request.
+ */
 import type { LogEvent } from '../event.ts';
 
 /** The HTTP methods that applications serve (RFC 9110, 9; RFC 5789), as regular expression source. */
@@ -19,7 +23,10 @@ export interface ServedRequest {
   /** Why that server did not respond. A retry on another may have succeeded. */
   failure: Failure | undefined;
   durationMs: number | undefined;
-  /** Set for a reply on the wire, which `service` sent: who asked, and how it ended in any protocol. */
+  /**
+   * Set for a reply that a recording's proxy captured from `service`: who sent the request, and how it ended
+   * in any protocol.
+   */
   caller?: string | undefined;
   outcome?: 'ok' | 'rejected' | 'failed' | undefined;
 }

@@ -1,3 +1,7 @@
+/**
+ * Extracts HTTP and gRPC requests from structured log records. The fields that hold the status, path and
+ * duration are found once, in an example record, and the resulting reader is used for all similar records.
+ */
 import { parseDurationMs } from '#common/quantity';
 import { plainKey } from '#common/writer-keys';
 import type { LogEvent } from '../event.ts';
@@ -12,7 +16,7 @@ import {
   type ServedRequest,
 } from './served-request.ts';
 
-/** The keys that lead to a field of a record, outermost first. */
+/** The keys that lead to a field of a record, outermost first. At most `MAX_DEPTH`. */
 type FieldPath = readonly string[];
 
 type Fielded = Pick<LogEvent, 'fields' | 'message'>;
@@ -161,6 +165,7 @@ function createHttpReader(
   return (event) => {
     const code = Number(fieldText(event, status)?.replace(REASON_PHRASE, '') ?? Number.NaN);
     const target = path && parseTarget(`${fieldText(event, method) ?? ''} ${fieldText(event, path)}`);
+    // An HTTP status is 100 to 599. Envoy, which writes `flags`, logs 0 if it sent no response.
     if (status ? !(code < 600 && (code >= 100 || (code === 0 && flags))) : !target) return undefined;
     const tried = fieldText(event, upstream) ?? '';
     const server = firstServer(tried);

@@ -1,8 +1,12 @@
+/**
+ * Reads the replies among wire messages as served requests. A wire message is a network message between two
+ * programs, which a recording's proxy logged (`parsers/wire.ts`).
+ */
 import type { LogEvent } from '../event.ts';
 import { wireMessageOf } from '../parsers/wire.ts';
 import { parseTarget, type ServedRequest } from './served-request.ts';
 
-/** The port of a client that has no name is another for each connection. */
+/** A client without a name has a different port for each connection, so the port is dropped. */
 const CLIENT_PORT = /:\d{1,5}$/;
 
 /** The request that a message on the wire answers. Undefined if it is no reply. */

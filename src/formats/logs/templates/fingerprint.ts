@@ -1,4 +1,9 @@
-/** What a memory keeps of an analysis. It is made of templates, so it holds in another run on other hosts. */
+/**
+ * Defines what a memory (a note that is stored between sessions) keeps of an analysis, and how that is
+ * compared with a later run. A fingerprint identifies an incident, and a baseline describes a healthy run.
+ * Both are made of templates, which are messages with their variable parts masked, so they also match a run
+ * on other hosts. The `MAX_` limits bound the size of a stored memory.
+ */
 
 import { z } from 'zod';
 import { memoize, tally } from '#common/collections';
@@ -31,7 +36,10 @@ export function withoutPorts(text: string): string {
 
 /** Identifies an incident, and the system that had it. */
 export const fingerprintSchema = z.object({
-  /** Its changes, the most telling first. `logged` is new or more frequent; `weight` is relative to the others. */
+  /**
+   * The incident's changes, the most telling first. `logged` means new or more frequent. `weight` is relative
+   * to the other changes.
+   */
   incident: z
     .array(
       z.object({
@@ -47,7 +55,7 @@ export const fingerprintSchema = z.object({
   errors: z.array(template).max(MAX_OTHER_ERRORS).optional(),
   /** The pattern of its root cause, if the analysis named one. */
   cause: name.optional(),
-  /** Earlier releases did not store it, and ignore it. */
+  /** The first suspect. Earlier releases did not store it, and ignore it. */
   place: placeSchema.optional(),
   /** The system's usual templates, the most frequent first. */
   system: z.array(template).max(MAX_SYSTEM_LINES),
@@ -95,8 +103,9 @@ export function constantWords(text: string): string[] {
 }
 
 /**
- * The share of their words that two templates of the same line have in common. It is lower if one only lacks words,
- * since a word that is constant in one run may vary in the other.
+ * The share of their words that two templates must have in common to count as the same line: 9 of 10 if a
+ * word was replaced, and 7 of 10 if one template only lacks words, since a word that is constant in one run
+ * may vary in the other.
  */
 const MIN_LIKENESS = { replaced: 0.82, lacking: 0.7 };
 
@@ -132,8 +141,11 @@ const SAME_SYSTEM = 0.6;
 const OTHER_SYSTEM = 0.2;
 
 /**
- * Whether a run is of a system. Undefined if the logs cannot tell, as when they are an excerpt.
+ * Whether a run is of the same system as a memory. Undefined if the logs cannot tell, as when they are an
+ * excerpt.
+ * @param system the usual templates that the memory stores
  * @param has whether the run has a template
+ * @param usual the run's own usual templates
  */
 export function isSameSystem(
   system: readonly string[],
@@ -152,7 +164,10 @@ export function isSameSystem(
 
 /** What an analysis offers to the memory. */
 export interface Recognition {
-  /** What a fingerprint stores as its incident, then what else a stored one may be about. */
+  /**
+   * The changes that a fingerprint would store as the incident, then other groups of changes that a stored
+   * incident may match.
+   */
   incidents: Fingerprint['incident'][];
   /** The patterns of the root causes that the analysis names, the first one first. */
   causes: string[];
@@ -164,7 +179,7 @@ export interface Recognition {
   /** The usual templates, and all others that a comparison of systems needs. */
   system: string[];
   templates: string[];
-  /** As a fingerprint stores them. */
+  /** The digests of the nodes' names, as a fingerprint stores them. */
   nodes: string[];
   /** The messages of the key errors, as they were logged. */
   errors: string[];
@@ -177,7 +192,7 @@ export interface Recognition {
 /** What a record says of a failure. */
 export interface LineRole {
   isComplaint: boolean;
-  /** It states only what nearly any fault leads to, such as a timeout. */
+  /** Whether the record states only what nearly any fault leads to, such as a timeout. */
   isEffect: boolean;
 }
 
@@ -197,11 +212,11 @@ export type RecordFinder = (wanted: readonly WantedRecord[]) => Promise<(LineRol
 /** What one memory says is normal. */
 export interface KnownNormal {
   id: string;
-  /** It came from a repository. */
+  /** Whether the memory was shared through a git repository. */
   isShared: boolean;
   /** Empty if the memory is linked to no analysis. */
   system: readonly string[];
-  /** Undefined if it does not know which nodes it is about. */
+  /** Undefined if the memory does not say which nodes it is about. */
   nodes: readonly string[] | undefined;
   expected: readonly string[];
   baseline: StoredBaseline | undefined;

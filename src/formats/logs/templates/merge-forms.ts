@@ -1,13 +1,22 @@
+/**
+ * The second stage of template mining. A form is a message as a list of tokens, in which obvious variables
+ * such as numbers are already the wildcard `<*>`. Forms that differ only in further variable words are merged
+ * into one template: `login of ann failed` and many like it become `login of <*> failed`. A row is a form as
+ * token IDs, its sum is its hash, and a slot is one position in rows that are otherwise equal.
+ */
 import { hashText } from '#common/hash';
 import { WILDCARD } from './message-form.ts';
 
 /** A position is a variable if otherwise equal forms have at least this many distinct words there. */
 const MANY_WORDS = 6;
-/** The threshold for the value of a `key=`. */
+/** Replaces `MANY_WORDS` for the value of a `key=`, which is more likely to be a variable. */
 const MANY_VALUES = 5;
-/** The threshold after a word that introduces a name (`for user root`). */
+/** Replaces `MANY_WORDS` after a word that introduces a name (`for user root`). */
 const MANY_NAMES = 3;
-/** The threshold at the start of a message, or if little else is constant. */
+/**
+ * Replaces `MANY_WORDS` at the start of a message, or if little else is constant, where a wrong merge loses
+ * the meaning.
+ */
 const MANY_OPENINGS = 20;
 /** The words that forms must share to merge at all, to join a form with one wildcard, and to join one with two. */
 const COMMON_FOR_MANY = 1;

@@ -1,3 +1,7 @@
+/**
+ * The first stage of template mining: turns a log message into its form, a list of tokens in which obvious
+ * variables are masked. `job 17 failed` and `job 18 failed` both become `job <*> failed`.
+ */
 import { BYTES_PER_UNIT, MS_PER_UNIT } from '#common/units';
 
 /** Stands for the part of a message that varies. */

@@ -1,3 +1,7 @@
+/**
+ * Computes the shape of a line: a fast hash that is equal for lines that differ only in words with digits,
+ * such as `job 17 failed` and `job 18 failed`.
+ */
 import { EMPTY_HASH, extendHash } from '#common/hash';
 import { seededRandom } from '#common/random';
 

@@ -1,3 +1,8 @@
+/**
+ * Groups log messages into templates, such as `login of <*> failed`, so that they can be counted and
+ * compared. A form is a message with only its obvious variables masked (`message-form.ts`). An entry is the
+ * miner's record of one form, and a union is the entries that make up one template.
+ */
 import { maskSecrets } from '#common/safety/mask-secrets';
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { mergeForms } from './merge-forms.ts';

@@ -1,3 +1,5 @@
+/** Units of time, and checks of calendar dates, for the timestamp parsers. */
+
 export const MINUTE_MS = 60_000;
 export const HOUR_MS = 3_600_000;
 export const DAY_MS = 86_400_000;

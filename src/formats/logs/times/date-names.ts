@@ -1,3 +1,8 @@
+/**
+ * Recognizes the names of months and weekdays in log timestamps, in full or abbreviated and in several
+ * languages.
+ */
+
 /** Month names in English, German, French, Spanish, Italian, Portuguese, Dutch, Polish and the Nordic languages. */
 const MONTH_NAMES = [
   'january jänner janvier enero gennaio janeiro januari styczeń stycznia tammikuuta janúar',

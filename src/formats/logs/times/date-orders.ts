@@ -1,3 +1,9 @@
+/**
+ * Decides for each log file whether a date such as `03/11/26` has the day, the month or the year first, which
+ * is its order. A reading is the file's dates taken in one order. A layout is a date's separator and the
+ * width of its last number, and dates of one layout in one file share an order. A survey parses lines only to
+ * collect their dates.
+ */
 import { takeTurns } from '#common/take-turns';
 import { readLines } from '../../files/read-lines.ts';
 import type { LogFile } from '../event.ts';
@@ -14,7 +20,10 @@ const MAYBE_DATE =
   /(?<![\d.])\d\d?(\\?\/|[.-])\d\d?\1(?:\d{4}(?!\.?\d)|\d\d[ ,:_Tt\t-]\D{0,10}\d\d?[:.]\d\d)/;
 /** The share of the remaining time budget that the search for evidence may use. */
 const BUDGET_SHARE = 0.25;
-/** The share after which not even the ends of further files are sampled, so that time is left to read them. */
+/**
+ * The share of the time budget after which not even the ends of further files are sampled, so that time is
+ * left to read them.
+ */
 const SAMPLING_SHARE = 0.5;
 /** The maximum number of files with unambiguous dates that an ambiguous file is compared with. */
 const MAX_REFERENCES = 20;
@@ -126,6 +135,7 @@ async function collectEvidence(file: LogFile, options: InferOptions): Promise<Da
   let skipped: string | undefined;
   let isLate = false;
   const onLine = (text: string, line: number): false | undefined => {
+    // Reading the clock for every line would be slow.
     if (line % 4096 === 0) isLate = performance.now() > deadlineMs;
     if (isLate) return false;
     const isSame = line > END_LINES && date !== undefined && text.includes(date);

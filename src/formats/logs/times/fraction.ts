@@ -1,3 +1,7 @@
+/**
+ * Recovers the fraction of a second as a log line wrote it, since a parsed time keeps neither nanoseconds nor
+ * trailing zeros.
+ */
 import type { LogEvent } from '../event.ts';
 
 const FRACTION = /(?<=\d:?\d\d:?\d\d)[.,:](\d{1,9})(?!\d)/g;

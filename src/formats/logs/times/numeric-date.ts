@@ -1,3 +1,8 @@
+/**
+ * Reads dates such as `03/11/26`, and collects the evidence within one file for their order: day, month or
+ * year first. A reading is a date, or all dates of a file, taken in one order. `date-orders.ts` combines the
+ * evidence of several files.
+ */
 import { DAY_MS, fullYear, isDate } from './calendar.ts';
 
 /** How a date such as `03/11/26` is read. `year-first` applies to two-digit years only. */
@@ -215,7 +220,11 @@ export class DateEvidence {
     return this.#readings.filter(({ invalid }) => invalid === fewest);
   }
 
-  /** Valid readings, without those in the future and those that are many years older than a recent one. */
+  /**
+   * The valid readings, narrowed by each of these tests that leaves any: not month-first with dots, not more
+   * than 2 days after the file's last write, and, if the latest reading is within 2 years of that write, less
+   * than 5 years older than the latest reading.
+   */
   #plausible(): readonly DatesInOrder[] {
     const usual = preferring(this.#valid(), ({ order }) => order !== 'month-first' || !isDotted(this.layout));
     const past = preferring(usual, ({ endMs }) => endMs <= this.#writtenMs + 2 * DAY_MS);

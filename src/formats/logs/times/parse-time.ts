@@ -1,3 +1,7 @@
+/**
+ * Parses the `since`, `until` and `timezone` arguments of the tools. Timestamps in logs are parsed by
+ * `timestamp-parser.ts`.
+ */
 import { nearestName } from '#common/nearest-name';
 import { parseDuration } from '#common/units';
 import { UserError } from '#common/user-error';

@@ -1,3 +1,8 @@
+/**
+ * Finds stray times: single records whose timestamp is far from those of the records around them, as when a
+ * year is wrong. One such time would stretch the period that a log seems to cover. A candidate is a record
+ * that is far from its neighbors, and all other records are "usual".
+ */
 import { formatTime } from '#common/iso';
 import { counted } from '#common/plural';
 import type { LogEvent, StrayTime } from '../event.ts';
@@ -13,7 +18,10 @@ const WRONG_YEAR_MS = 300 * DAY_MS;
 const WRONG_DECADE_MS = 10 * WRONG_YEAR_MS;
 /** The number of ordinary records needed to tell which times are stray. */
 const MIN_RECORDS = 4;
-/** With more than one stray time in this many records, none is reported: that is how the file is written. */
+/**
+ * With more than one stray time in this many records, none is reported, since such times are then normal for
+ * the file.
+ */
 const RECORDS_PER_STRAY = 20;
 const MAX_CANDIDATES = 64;
 const MAX_WRITERS = 2_000;
@@ -26,8 +34,8 @@ interface Candidate extends StrayTime {
 }
 
 /**
- * Finds single records whose time the records around them contradict. A step of a clock differs in that the next record
- * follows it.
+ * Collects a file's times in order and finds the stray ones. After a step of the clock, unlike after a stray
+ * time, the next record stays near the new time.
  */
 export class StrayTimes {
   readonly #latestMs: number;
@@ -102,9 +110,11 @@ export class StrayTimes {
     const distanceMs = Math.abs(timeMs - neighborMs);
     const apartMs = place === 'middle' ? Math.abs(nextMs - neighborMs) : 0;
     if (!(distanceMs > Math.max(MIN_DISTANCE_MS, apartMs * STRAY_RATIO))) return false;
-    // A file in no order has many, and only its remote times count.
+    // An unordered file has many candidates, so half of the room is reserved for those that are about a year
+    // off or more.
     if (candidates.length >= (distanceMs > WRONG_YEAR_MS ? MAX_CANDIDATES : MAX_CANDIDATES / 2)) return false;
-    // The first record was far only from this one.
+    // The first record became a candidate only because of its distance from this stray record, so it is usual
+    // after all.
     if (place === 'middle' && this.#usual.count === 0) {
       candidates.pop();
       Object.assign(this.#usual, { count: 1, firstMs: neighborMs, lastMs: neighborMs });
@@ -133,7 +143,7 @@ export class StrayTimes {
     if ((isAscending ? falls : rises) || (writer !== undefined && !writers.has(writer))) return false;
     const isAhead = timeMs > neighborMs;
     if (place === (isAhead === isAscending ? 'last' : 'first')) return false;
-    // Excerpts that were pasted one after the other end among the times before them.
+    // A last time within the range of the others is normal if excerpts were pasted one after the other.
     if (place === 'last' && timeMs >= fromMs && timeMs <= toMs) return false;
     // A record may be written long after the time that it gives, such as the start of a request.
     return isAhead || timeMs < fromMs - MIN_DISTANCE_MS;

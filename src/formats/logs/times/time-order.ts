@@ -1,9 +1,18 @@
+/**
+ * Checks the order of the timestamps in a log file, and warns of missing times, future times and daylight
+ * saving changes. A stream is the records of one node in one source file. A step back is a time earlier than
+ * the previous one of its stream. A stray time is a single timestamp far from its neighbors
+ * (`stray-times.ts`).
+ */
 import { counted, plural } from '#common/plural';
 import type { StrayTime } from '../event.ts';
 import { StrayTimes, type TimedRecord } from './stray-times.ts';
 import { isDstTransition } from './zones.ts';
 
-/** A step must exceed this. Threads write slightly out of order, which whole-second times turn into steps of 1 s. */
+/**
+ * A step back must exceed this. Threads write slightly out of order, which whole-second times turn into steps
+ * of 1 s.
+ */
 const MIN_STEP_MS = 1_000;
 /** The most steps back, beyond the first of each stream, that count as steps of a clock. With more, the file is in no order. */
 const MAX_CLOCK_STEPS = 3;

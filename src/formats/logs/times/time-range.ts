@@ -1,3 +1,8 @@
+/**
+ * Resolves a requested time range against the logs, since `since: 13:00` has no date, and writes ranges into
+ * arguments, text and paging cursors. A period is the time from a log's first record to its last. A range
+ * "wraps" if it crosses midnight.
+ */
 import type { Period } from '#common/interval';
 import { iso } from '#common/iso';
 import { UserError } from '#common/user-error';
@@ -27,7 +32,8 @@ export function rangeWithin(
   const wraps = !isOneDay && since !== undefined && until !== undefined && until.ms < since.ms;
   const on = (day: number, time: TimeOfDay): number =>
     localClock(zoneOf(time)).toUtc(day * DAY_MS + time.ms, 0);
-  // The latest fit is on the last two days of a log, or on its first if none lies within it.
+  // The latest match is on one of the last two days of a log. A range that wraps may start on the day before
+  // the log's first.
   const days = new Set(
     periods.flatMap((period) => daysToTry(dayOf(period.startMs), dayOf(period.endMs), wraps)),
   );

@@ -1,3 +1,4 @@
+/** Finds the period that each log file covers, mostly without parsing the whole file. */
 import type { Period } from '#common/interval';
 import { takeTurns } from '#common/take-turns';
 import { readLines } from '../../files/read-lines.ts';
@@ -48,7 +49,7 @@ export async function readTimeSpans(
   return spans;
 }
 
-/** At least so many of the first and of the last lines of a file, which is read from its start. */
+/** At least `count` of the first and of the last lines of a file, which is read from its start. */
 async function decodeEnds(
   file: LogFile,
   { signal, deadlineMs = Infinity }: SpanOptions,
@@ -56,6 +57,7 @@ async function decodeEnds(
 ): Promise<string[]> {
   const lines: string[] = [];
   const keep = (text: string): false | undefined => {
+    // Lines are dropped from the middle in batches, which leaves `count` lines at each end.
     if (lines.push(text) < 4 * count) return undefined;
     lines.splice(count, 2 * count);
     return performance.now() > deadlineMs ? false : undefined;

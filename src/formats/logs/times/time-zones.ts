@@ -1,3 +1,9 @@
+/**
+ * Infers the time zone of logs whose timestamps state none, so that logs from different zones line up. An
+ * envelope is what a collector such as Docker puts around a line, with a timestamp of its own. A period is
+ * the time from a file's first record to its last. A log may consist of several rotated files, which share a
+ * `source`.
+ */
 import type { LogFile } from '../event.ts';
 import { latestTimeMs } from '../file-context.ts';
 import type { FormatContext } from '../parsers/format.ts';
@@ -9,12 +15,16 @@ import { withoutStrays } from './stray-times.ts';
 import { TimestampParser } from './timestamp-parser.ts';
 import { fixedZone, roundToZoneOffset } from './zones.ts';
 
-/** Zones are not inferred for more files: each must be sampled, and so many are unlikely to be of one incident. */
+/**
+ * Zones are not inferred for more files than this: each must be sampled, and they are unlikely to be of one
+ * incident.
+ */
 const MAX_FILES = 200;
-/** So many lines at each end show whether a file states its zone. */
+/** The number of lines at each end of a file that are read to see whether it states its zone. */
 const PROBED_LINES = 8;
 /** The number of lines sampled at the start of a file, enough to get past a start-up banner. */
 const SAMPLE_LINES = 50;
+/** Two times within this distance count as the same moment, such as the starts of two logs. */
 const NEAR_MS = 60_000;
 /** Busy logs that were collected together end within this time of each other. */
 const SAME_END_MS = 5_000;
@@ -30,10 +40,10 @@ interface LogPeriod {
 }
 
 /**
- * Sets `timezone` on logs whose timestamps have no zone, if something proves it: envelopes that state theirs, which then
- * holds for all files of that log, or a modification time a zone offset away from the last record. Other logs prove
- * nothing, since work may be done an hour after it was ordered. A log that starts or ends a zone offset away from them
- * gets a `fittingZone`, and stays put.
+ * Sets `timezone` on logs whose timestamps have no zone, if there is proof: envelopes that state their zone,
+ * which then holds for all files of that log, or a modification time that differs from the last record by a
+ * zone offset. Other logs are no proof, since work may be done an hour after it was ordered. A log whose
+ * start or end differs from theirs by a zone offset only gets a `fittingZone`, and its times are not shifted.
  */
 export function inferTimeZones(files: readonly LogFile[]): LogFile[] {
   if (files.length > MAX_FILES) return [...files];

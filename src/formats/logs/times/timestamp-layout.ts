@@ -1,3 +1,8 @@
+/**
+ * A fast path for the timestamps of lines that look alike. A layout says which characters of a timestamp are
+ * fixed, and gives each other digit a weight: the milliseconds that one unit of it adds, such as 10,000 for
+ * the tens of seconds.
+ */
 import { codeAt } from '#common/chars';
 import { Literal, viewOf } from '#common/text-search';
 import type { TimestampParser } from './timestamp-parser.ts';
@@ -47,6 +52,7 @@ export class TimestampLayout {
       const digit = codeAt(text, at) - ZERO;
       if (digit < 0 || digit > 9) continue;
       const before = layout.#weights[i - 1] ?? 0;
+      // Each digit after the milliseconds weighs a tenth of the digit before it.
       if (before > 0 && before <= 1) {
         layout.#weights[i] = before / 10;
         continue;

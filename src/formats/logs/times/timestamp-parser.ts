@@ -1,3 +1,8 @@
+/**
+ * Parses log timestamps in the forms that `timestamp-forms.ts` lists, and fills in a missing zone, year or
+ * date. The limit, `latestMs`, is the latest time that a record can have, usually derived from the file's
+ * modification time.
+ */
 import { codeAt, isDigit, isLetter, SPACE } from '#common/chars';
 import { DAY_MS, fullYear, HOUR_MS, isDate, isLeapYear, isMonthAndDay, MINUTE_MS } from './calendar.ts';
 import { isEnglishWeekday, isWeekday, monthNamed } from './date-names.ts';
@@ -71,7 +76,10 @@ export class TimestampParser {
     this.#anchored = anchored;
   }
 
-  /** Puts the next time that has no date on the day on which it is nearest to this one, unless that clock was never set. */
+  /**
+   * Puts the next time that has no date on the day on which it is nearest to `datedMs`, unless `datedMs` is
+   * from a clock that was never set.
+   */
   dateFrom(datedMs: number): void {
     if (datedMs > UNSET_CLOCK_MS) this.#missing.datedMs = datedMs;
   }
@@ -91,6 +99,7 @@ export class TimestampParser {
   /** Reads a timestamp at `pos`; false when there is none. */
   readAt(text: string, pos: number): boolean {
     const first = codeAt(text, pos);
+    // Accented letters, with which a month or a weekday may start, begin at 0xc0.
     if (!isLetter(first) && first < 0xc0) return isDigit(first) && this.#readDigits(text, pos);
     // `mar` is both March and Tuesday in several languages, so the month is tried first.
     if (this.#readDated(NAMED_FORMS, text, pos)) return true;
@@ -236,6 +245,7 @@ function readClock(pattern: RegExp, text: string, pos: number): number | undefin
   const hour = Number(match[1]);
   const minute = Number(match[2]);
   const second = Number(match[3] ?? 0);
+  // `24:00` is the end of a day, and second 60 is a leap second.
   if (hour > 24 || minute > 59 || second > 60) return undefined;
   const fraction = match[4];
   const millis = fraction
@@ -281,8 +291,9 @@ class MissingDates {
   }
 
   /**
-   * The day (since 1970) of a time without a date. Each line continues from the line before, dated or not. `utcOf`
-   * returns the timestamp's value for a candidate day.
+   * The day (since 1970) of a time without a date. Each line continues from the line before, dated or not: a
+   * step back of more than an hour has passed midnight, and a step forward of more than 23 hours is a late
+   * line from the day before. `utcOf` returns the timestamp's value for a candidate day.
    */
   dayOf(clockMs: number, utcOf: (day: number) => number): number {
     if (!Number.isNaN(this.datedMs)) {

@@ -1,10 +1,16 @@
+/**
+ * Infers the year of logs whose timestamps have none, such as syslog, from the other logs in the same input.
+ */
 import type { LogFile } from '../event.ts';
 import { createContext, lastWriteMs } from '../file-context.ts';
 import { fileHead } from '../parsers/probe/file-ends.ts';
 import { recordTimes } from '../parsers/probe/tail.ts';
 import { DAY_MS } from './calendar.ts';
 
-/** Years are not inferred for more files: each must be sampled, and so many are unlikely to be of one incident. */
+/**
+ * Years are not inferred for more files than this: each must be sampled, and they are unlikely to be of one
+ * incident.
+ */
 const MAX_FILES = 200;
 const SAMPLE_LINES = 10;
 /** Logs that are collected together start within a rotation period of each other. */
@@ -14,8 +20,9 @@ const YEAR_MS = 365.25 * DAY_MS;
 const ISO_DATE = /\b20\d\d-\d\d-\d\d(?=[T ]\d\d:)/;
 
 /**
- * Gives logs without a year that of the other files, if these cover the same days of an earlier year. The modification
- * time, which otherwise supplies it, is that of the copy. Other files are returned unchanged.
+ * Gives logs without a year the year of the other files, if those cover the same days of an earlier year. The
+ * modification time, which otherwise supplies the year, is then only the time of a copy. Other files are
+ * returned unchanged.
  */
 export function inferYears(files: readonly LogFile[]): LogFile[] {
   if (files.length < 2 || files.length > MAX_FILES) return [...files];

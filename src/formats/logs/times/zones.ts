@@ -1,9 +1,16 @@
+/**
+ * Converts wall-clock times in a time zone to UTC, and recognizes time differences that are zone offsets or
+ * changes of daylight saving time (DST). The repeated hour is the one that occurs twice when DST ends.
+ */
 import { UserError } from '#common/user-error';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from './calendar.ts';
 
 /** Stands for the offset of a timestamp that has no zone. */
 export const NO_ZONE = -10_000;
-/** No zone changes its offset within such a step of its clock. */
+/**
+ * An offset is cached for an interval of this length, since zones change their offsets only on a quarter of
+ * an hour.
+ */
 const CACHE_MS = 15 * MINUTE_MS;
 
 /** The wall clock of a zone. */

@@ -1,7 +1,9 @@
+/**
+ * Finds the origin of a record: the file or host that it came from, in output that combines several, such as
+ * that of `tail *.log` or `ansible`.
+ */
 import type { LogEvent } from '../../event.ts';
 import type { FormatContext } from '../format.ts';
-
-// Output that was collected from several files or hosts names the origin of each part.
 
 /** `etcd-1 | CHANGED | rc=0 >>`, as `ansible` writes it. */
 const ANSIBLE_HOST = /^([\w.-]{1,120}) \| [A-Z]{4,12}!? \| rc=\d{1,3} >>$/;

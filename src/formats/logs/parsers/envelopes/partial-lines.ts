@@ -1,3 +1,8 @@
+/**
+ * Rejoins the long lines that a container runtime split into chunks. The envelope is what the runtime writes
+ * around each chunk. A stream is stdout or stderr. CRI, the log format of Kubernetes runtimes, tags a chunk
+ * `P` (partial) or `F` (final).
+ */
 import { codeAt, LETTER_T, SPACE } from '#common/chars';
 
 /** A line of a container log, divided into the runtime's envelope and the program's text. */
@@ -16,6 +21,7 @@ interface HeldLine {
   suffix: string;
 }
 
+/** Bounds the memory for a line whose last chunk never comes. */
 const MAX_HELD_MIB = 4;
 const MAX_HELD_CHARS = MAX_HELD_MIB * 2 ** 20;
 /** A partial line is not continued by a line further away than this. */
@@ -108,6 +114,7 @@ const DOCKER_CHUNK_BYTES = 16_384;
 
 /** A quick test, since it runs on every line of every log. */
 function mayBePartial(text: string): boolean {
+  // A character of a string takes at most 3 bytes in UTF-8, so a shorter line cannot hold a full chunk.
   if (text.length >= DOCKER_CHUNK_BYTES / 3 && text.startsWith(DOCKER_START)) return true;
   if (codeAt(text, CRI_TIME.letterAt) !== LETTER_T) return false;
   return codeAt(text, text.indexOf(' ', CRI_TIME.minLength) + CRI_TAG_OFFSET) === LETTER_P;

@@ -1,3 +1,10 @@
+/**
+ * Parses the text inside an envelope, which is what a collector such as Docker or syslog puts around a
+ * program's line. The text may have its own header (time and level), or may continue the previous record.
+ * Text is "collected" if it is a program's output that was wrapped later, and not a message that the program
+ * sent to syslog itself. The envelope's timestamp, its "stamp", also reveals the zone of a record that states
+ * none.
+ */
 import { isObject } from '#common/json';
 import type { LogEvent } from '../../event.ts';
 import { MINUTE_MS } from '../../times/calendar.ts';
@@ -8,12 +15,18 @@ import { createEvent, type EventParts, type FormatContext } from '../format.ts';
 import { stripEscapes } from '../text/escapes.ts';
 import { levelInside, levelOfMessage } from '../text/levels.ts';
 
+/** The most envelopes that are unwrapped inside one another. */
 const MAX_DEPTH = 4;
+/** Bounds the memory of `context.selfTimed`. */
 const MAX_WRITERS = 1_000;
+/** In a text without a header, a level is looked for in this many leading words. */
 const WORDS_SEARCHED = 3;
 /** A collector stamps a line at most this long after it was written. */
 const MAX_FORWARD_DELAY_MS = 5_000;
-/** Buffered output is stamped later. Half of the distance between zones is the most that can be told from a zone. */
+/**
+ * Buffered output is stamped later, by up to this long. Zones are mostly 30 minutes or more apart, so a
+ * longer delay cannot be told from another zone.
+ */
 const MAX_BUFFER_DELAY_MS = 15 * MINUTE_MS;
 const HALF_DAY_MS = 43_200_000;
 /** A precise timestamp that happens to fall on a full second. */
@@ -74,7 +87,7 @@ export function unwrap(inner: string, format: string, outer: EventParts, context
   return record;
 }
 
-/** The same for a wrapper that gives only the name of the writer. */
+/** Like `unwrap`, for an envelope that gives only the name of the writer. */
 export function unwrapLabeled(inner: string, format: string, node: string, context: FormatContext): LogEvent {
   return Object.assign(unwrap(inner, format, { node }, context), { isWrapped: true });
 }
@@ -133,9 +146,10 @@ export function timeInEnvelope(recordMs: number, outerMs: number, text: string):
 }
 
 /**
- * The minutes to add to a time without a zone, if its envelope states one but was not stamped at once. The record is in
- * the zone of the earlier records, of the envelope or of the file: whichever has it written last, but before its stamp.
- * Undefined if it stays in the file's zone.
+ * The minutes to add to a record's time that has no zone, if its envelope has a zone but was stamped late.
+ * The candidates are the zones of the earlier records, of the envelope and of the file. The zone that puts
+ * the record latest, but less than `MAX_BUFFER_DELAY_MS` after its stamp, wins. Undefined if the record stays
+ * in the file's zone.
  */
 function shiftOfLateRecord(
   recordMs: number,
@@ -156,7 +170,10 @@ function startsYearless(text: string): boolean {
   return !/^\d.\d/.test(text);
 }
 
-/** Anything but a word; a word in capitals; a key; a level and a colon; a name before a bar or a year. */
+/**
+ * How a header may start: with anything but a word, a word in capitals, a key, a level and a colon, or a name
+ * before a bar or a year.
+ */
 const HEADER_START =
   /^(?:[^A-Za-z\0- ]|[A-Z](?![a-z])|[a-z](?:[^=: \t]{0,22}(?:=|[ \t][|2])|[^=: \t]{3,4}:))/;
 

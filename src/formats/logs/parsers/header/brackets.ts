@@ -1,4 +1,9 @@
-// The parts of a header that are in brackets.
+/**
+ * Reads the bracketed parts of a header, which is the start of a log line before its message. Each `take`
+ * function adds the token at the start of `rest` to the header and returns the text after it, or undefined if
+ * the token belongs to the message. Length limits keep a long bracket in a message from being read as a
+ * header field.
+ */
 
 import { closingBracket } from '#common/chars';
 import { levelNamed, levelOfLetter } from '../text/levels.ts';
@@ -61,6 +66,7 @@ function addName(header: LineHeader, inner: string, after: string): boolean {
   const hasLevel = header.level !== undefined;
   if (inner.startsWith('client ') || (header.tokens === 0 && !isTimed(header) && !isIdentifier(inner)))
     return false;
+  // A level is followed by at most a thread and a logger, or by Spring's application, thread and trace.
   if (hasLevel && ++header.bracketsAfterLevel > (header.hasDashes ? 3 : 2)) return false;
   if (hasLevel && line[0] === '[') header.node ??= KAFKA_BROKER.exec(inner)?.[1];
   // Elasticsearch names the node after the logger: `[time][WARN ][o.e.c.Coordinator] [es-1]`.

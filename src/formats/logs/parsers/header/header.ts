@@ -1,3 +1,7 @@
+/**
+ * The state and helpers of the generic header scanner (`scan.ts`). A header is the start of a log line before
+ * its message, and a token is one of its fields or separators.
+ */
 import type { Level } from '../../event.ts';
 import type { TimestampParser } from '../../times/timestamp-parser.ts';
 import { levelNamed } from '../text/levels.ts';
@@ -69,7 +73,11 @@ export function leadingId(text: string): string | undefined {
 
 const MIXED_CASE_TOKEN = /^(?=.{0,63}[a-z])(?=.{0,63}[A-Z])[\w-]{8,64}$/;
 const NAME_PART = /[A-Z]?[a-z]{1,64}|[A-Z]{1,64}(?![a-z])|\d{1,64}/g;
+/** A random id such as `aB3xK9pQ` splits, at changes of case and at digits, into at least this many parts. */
 const MIN_RANDOM_PARTS = 5;
+/**
+ * The most that the parts of a random id average. The words of a name such as `HttpClientPool` are longer.
+ */
 const MAX_RANDOM_PART_CHARS = 2.5;
 
 /** Whether a whole name is an id. A random one falls into many short parts, and little of it can be pronounced. */
@@ -78,6 +86,7 @@ export function isId(name: string): boolean {
   const parts = (MIXED_CASE_TOKEN.test(name) && name.match(NAME_PART)) || [];
   if (parts.length < MIN_RANDOM_PARTS || parts.join('').length > parts.length * MAX_RANDOM_PART_CHARS)
     return false;
+  // Parts of 3 or more characters with a vowel count as words. They make up less than a third of a random id.
   const words = parts.filter((part) => part.length >= 3 && /[aeiouy]/i.test(part));
   return words.join('').length < name.length / 3;
 }

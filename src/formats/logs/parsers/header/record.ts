@@ -1,3 +1,7 @@
+/**
+ * Builds a record from a text line in no specific format. The header, which is the start of the line with
+ * fields such as the time, level and logger, is read by `scan.ts`.
+ */
 import type { LogEvent } from '../../event.ts';
 import { createEvent, type FormatContext } from '../format.ts';
 import { raftMember } from '../json/record.ts';
@@ -6,6 +10,7 @@ import { splitTrailingPairs } from '../text/pairs.ts';
 import { isId, isTimed, type LineHeader } from './header.ts';
 import { scanHeader } from './scan.ts';
 
+/** If a header has a time but no level, a level is looked for in this many leading words of the message. */
 const WORDS_SEARCHED = 6;
 
 /**

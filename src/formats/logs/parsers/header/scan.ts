@@ -1,4 +1,8 @@
-// A scanner for headers of any layout.
+/**
+ * Scans a header of any layout, token by token. A header is the start of a log line before its message. Each
+ * `take` function adds the token at the start of `rest` to the header and returns the text after it, or
+ * undefined if the token belongs to the message.
+ */
 
 import { skipSpaces } from '#common/chars';
 import { levelNamed } from '../text/levels.ts';
@@ -6,6 +10,7 @@ import { takeAngleBrackets, takeBraces, takeParentheses, takeSquareBrackets } fr
 import { isTimed, type LineHeader, leadingId, startsWithUppercaseLevel, takeTime } from './header.ts';
 import { takeLevel, takeLogger } from './words.ts';
 
+/** The most fields and separators in a header. Whatever follows is the message. */
 const MAX_TOKENS = 14;
 
 /**
@@ -96,6 +101,7 @@ function takeProcess(header: LineHeader, rest: string): string | undefined {
   if (thread !== undefined) header.isComplete = true;
   else if (hash === undefined) {
     if (header.isOpen && after[0] === ']') return after;
+    // A process id has at most 32 bits, which is 10 digits.
     if (digits.length > 10 || !/^[ \t]/.test(after) || !continuesHeader(header, after.trimStart(), true))
       return undefined;
     header.hasNumber = true;

@@ -1,4 +1,8 @@
-// The bare words of a header: levels, loggers, modules and source locations.
+/**
+ * Reads the unbracketed words of a header (the start of a log line before its message): levels, loggers,
+ * modules and source locations. Each `take` function adds the token at the start of `rest` to the header and
+ * returns the text after it, or undefined if the token belongs to the message.
+ */
 
 import { isSecretName } from '#common/safety/secrets/secret-names';
 import { isMentioned, levelInside, levelNamed, levelOfLetter } from '../text/levels.ts';

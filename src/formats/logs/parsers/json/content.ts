@@ -1,4 +1,7 @@
-// Recognizes the parts of a record by their values, for members and columns whose names are not known.
+/**
+ * Recognizes the time, level, message and HTTP request of a structured log record by their values, for JSON
+ * members and table columns whose names are not known.
+ */
 import { isObject, type JsonObject } from '#common/json';
 import { epochTextToMs, epochToMs } from '../../times/epoch.ts';
 

@@ -1,3 +1,8 @@
+/**
+ * Splits a JSON document that lists many log records, such as the export of a log service, into entries, each
+ * with its place in the text. `Members` are an object's time, level, message and similar members
+ * (`members.ts`).
+ */
 import { isObject, type JsonObject, membersOf, objectsIn } from '#common/json';
 import { locateElements } from '../../../json/locate.ts';
 import type { LogEvent } from '../../event.ts';
@@ -35,7 +40,10 @@ export function entriesOfObject(
   return lists && [...headOf(object, lists, text, context), ...locate(lists, object, text, context)];
 }
 
-/** What stands beside the lists is a record too, unless it only labels them, as the envelope of an export does. */
+/**
+ * The members beside the lists form a record too, if they hold a message, an error or a failure and are not
+ * just labels.
+ */
 function headOf(
   object: JsonObject,
   lists: readonly RecordList[],

@@ -1,4 +1,8 @@
-// Separates a record from what a collector or an export put around it.
+/**
+ * Separates a JSON log record from its envelope, which is what a collector or an export put around it, such
+ * as Docker's `{"log": ...}`. A shipper is a collector such as Filebeat. `Members` are an object's time,
+ * level, message and similar members (`members.ts`).
+ */
 import { isObject, type JsonObject, membersOf } from '#common/json';
 import { isProblem, type LogEvent } from '../../event.ts';
 import { isErrorName, withoutMetadata } from '../../fields/attributes.ts';
@@ -72,8 +76,9 @@ export function hasOwnLevel({ level }: Members): boolean {
 }
 
 /**
- * An object inside a record that a logger wrote, with a level and a message of its own. An error has those too, but is
- * part of its record, and so is what a worse record is about.
+ * Finds a nested object that a logger wrote, with a level and a message of its own. An error object does not
+ * count, and neither does an object inside a more severe warning or error: both are details of the outer
+ * record.
  */
 function loggedRecord(object: JsonObject, members: Members, depth: number = 1): JsonObject | undefined {
   const outer = isOwn(object, members.level) ? levelOfMembers(members, object) : undefined;

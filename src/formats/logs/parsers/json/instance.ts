@@ -1,4 +1,8 @@
-// Who wrote a structured record: its pod, else its service on its host, else whichever name it gives.
+/**
+ * Names the instance that wrote a structured log record: its pod, else its service on its host, else
+ * whichever name the record gives. An envelope is the metadata that a collector put around the record.
+ * `Members` are the record's members by meaning, and a lower `rank` marks a more reliable key (`members.ts`).
+ */
 import type { JsonObject } from '#common/json';
 import type { LogEvent } from '../../event.ts';
 import type { FormatContext } from '../format.ts';
@@ -10,7 +14,10 @@ type Instance = Pick<LogEvent, 'node' | 'resource'>;
 const NONE: Instance = { node: undefined, resource: undefined };
 /** Keys that only metadata has: those of Kubernetes, OpenTelemetry and the Elastic Common Schema. */
 const METADATA = /^(?:k8s|kubernetes|host\.)/;
-/** The scan tells the programs of one machine apart, and needs the kernel's records next to the server's. */
+/**
+ * Keys that name a program on a machine. The machine stays the node, so that the kernel's records are next to
+ * the server's.
+ */
 const PROGRAMS = new Set(['program', 'process_name', 'syslog_identifier']);
 const WITH_PORT = /^[\w.-]{1,253}:\d{2,5}$/;
 const ADDRESS = /^\d{1,3}(?:\.\d{1,3}){3}/;
@@ -92,7 +99,10 @@ export function isStream(found: Member | undefined): boolean {
   return found?.name.includes('stream') === true;
 }
 
-/** Shortens a long id: to its start as Docker does, or to its end if it is longer, since those share a prefix. */
+/**
+ * Shortens an id of 64 characters to its start, as Docker does, and a longer id to its end, since longer ids
+ * share a prefix.
+ */
 function shortName(found: Member | undefined): string | undefined {
   const name = textOf(found);
   if (name === undefined || name.length < DOCKER_ID_CHARS || !ID.test(name)) return name;

@@ -1,3 +1,8 @@
+/**
+ * Maps the keys of structured log records to roles, such as time, level and message, so that one parser reads
+ * the JSON of any logger. A node is the process, pod or machine that wrote a record. A plain key is a key
+ * without case and separators. A slot is a field of `Members` (`members.ts`).
+ */
 import { plainKey, WRITER_KEYS } from '#common/writer-keys';
 
 /** The meanings that a member of a structured record can have. */
@@ -5,7 +10,9 @@ const ROLES = ['time', 'level', 'message', 'node', 'service', 'component', 'pid'
 
 type MemberRole = (typeof ROLES)[number];
 
-/** A record has at most one member in each slot. Keys that name a node have their own slot if they say of what kind. */
+/**
+ * A record has at most one member in each slot. The slots are the roles, and three specific kinds of node.
+ */
 export const SLOTS = [...ROLES, 'pod', 'container', 'host'] as const;
 
 export type Slot = (typeof SLOTS)[number];
@@ -73,7 +80,7 @@ export function roleOfKey(key: string): KeyRole | undefined {
 export const NESTED_RANK = 3;
 /** A key that is recognized only by its last segment yields to every key that is known as a whole. */
 export const LAST_SEGMENT_RANK = 100;
-/** These keep their meaning behind any prefix. `db.host` and `http.status` do not. */
+/** These keys keep their meaning behind any prefix. `db.host` and `http.status` do not. */
 const ANY_PREFIX = /^(?:time(?:stamp)?|(?:log)?level|severity(?:text)?|message|msg|textpayload)$/;
 /** Shorter keys are abbreviations, which count only as they are listed. */
 const MIN_PLAIN_CHARS = 3;
@@ -99,7 +106,7 @@ const NAMESPACES =
 /** Objects whose members are read as if they were the record's own. */
 const WRAPPERS =
   'resource resources resourceattributes logattributes labels attributes jsonpayload properties record metadata dd fields context mdc stream _source time system k8spod';
-/** The prefix that the keys in each of them get. */
+/** For each object in `NAMESPACES` and `WRAPPERS`, the prefix that its keys get. */
 const CONTAINERS = new Map<string, string>([
   ...NAMESPACES.split(' ').map((name) => [name, `${name}.`] as const),
   ...WRAPPERS.split(' ').map((name) => [name, ''] as const),

@@ -1,4 +1,8 @@
-// Finds the records in a JSON document by their shape, whatever the names around them.
+/**
+ * Finds the arrays of log records in a JSON document, such as a search result, by their shape and whatever
+ * the names around them. Labels are the members around an array that apply to all its records, and are passed
+ * down as `shared`. `Members` are an object's time, level, message and similar members (`members.ts`).
+ */
 import { maxBy } from '#common/collections';
 import { asString, elementsOf, isObject, type JsonObject, membersOf } from '#common/json';
 import { once } from '#common/once';
@@ -18,7 +22,9 @@ export interface RecordList {
 const MAX_DEPTH = 8;
 /** A list is judged by this many elements at its start. */
 const SAMPLED = 8;
-/** An object that could be a record itself is an envelope only around this many. */
+/**
+ * An object that could be a record itself is split only if one of its lists has at least this many records.
+ */
 const MIN_INSIDE_RECORD = 3;
 
 /** The lists of records in an object. Undefined if it has none, or is a record itself. */
@@ -93,6 +99,8 @@ function searchArray(
 ): RecordList[] {
   const sample = array.slice(0, SAMPLED);
   const records = sample.filter((element) => isRecord(element, columns)).length;
+  // Half of the sample must be records. In a list of text lines one is enough, since others may be stack
+  // frames.
   if (records > 0 && (2 * records >= sample.length || typeof sample[0] === 'string'))
     return [listOf(array, shared, columns)];
   return array.flatMap((element) => (isObject(element) ? search(element, shared ?? {}, depth + 1) : []));

@@ -1,3 +1,8 @@
+/**
+ * Finds which members of a structured log record hold its time, level, message and writer. Each of these
+ * meanings is a slot (`keys.ts`). If several members fit a slot, the one with the lowest rank, which is the
+ * most reliable key, wins.
+ */
 import { codeAt, isDigit } from '#common/chars';
 import { maxBy } from '#common/collections';
 import { isObject, type JsonObject } from '#common/json';
@@ -123,7 +128,7 @@ function siblingsOf(key: string, object: JsonObject): JsonObject {
 }
 
 const MAX_DEPTH = 3;
-/** Time keys up to this rank are the ones that loggers use themselves. */
+/** Time keys up to this rank (`t` in `keys.ts`) are the ones that loggers use themselves. */
 const MAX_LOGGER_TIME_RANK = 7;
 const LEADING_DATE = /^\d{4}-\d\d-\d\d[T ]/;
 

@@ -1,3 +1,7 @@
+/**
+ * Reads the log records of an export in the JSON form of OTLP, OpenTelemetry's protocol. A resource describes
+ * the process that wrote the records, and a scope names the logger.
+ */
 import { decodeBase64Id } from '#common/base64';
 import {
   asNumber,

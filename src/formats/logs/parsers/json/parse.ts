@@ -1,8 +1,12 @@
+/**
+ * Parses the JSON of a log line, including the invalid forms that logs have: truncated records, trailing
+ * commas and `NaN`.
+ */
 import { isObject, parseJson } from '#common/json';
 import { quoteLongIds, quoteNonFinite, replaceOutsideStrings } from '../../../json/text.ts';
 import type { FormatContext } from '../format.ts';
 
-/** All code that walks a record may recurse this deep. */
+/** Values nested deeper than this are dropped, so that code that walks a record cannot overflow the stack. */
 export const MAX_NESTING = 100;
 
 /**
@@ -13,6 +17,7 @@ export function parseJsonLine(text: string, context?: FormatContext): unknown {
   const trimmed = text.trimEnd();
   const json = trimmed.endsWith(',') ? trimmed.slice(0, -1).trimEnd() : trimmed;
   const value = json.endsWith('}') || json.endsWith(']') ? parseJson(quoteLongIds(json)) : undefined;
+  // Each level takes two brackets, so a shorter text cannot be nested too deeply.
   if (json.length > 2 * MAX_NESTING && prune(value, MAX_NESTING)) context?.losses?.add('nesting');
   return value;
 }

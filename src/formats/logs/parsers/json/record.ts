@@ -1,3 +1,8 @@
+/**
+ * Builds a log record from a parsed JSON object, table row or logfmt line, and converts the times and levels
+ * of different loggers. `Members` are the object's time, level, message and similar members (`members.ts`).
+ * An envelope is what a collector puts around a record.
+ */
 import { codeAt, OPEN_BRACKET, SPACE } from '#common/chars';
 import { asNumber, isObject, type JsonObject } from '#common/json';
 import type { Level, LogEvent } from '../../event.ts';
@@ -17,7 +22,8 @@ export function recordOfMembers(
 ): LogEvent {
   const message = findMessage(members, object, text);
   const { node, resource } = ownInstance(members, object, context);
-  // Among text, such an object is more likely something that a program printed, with the dates of its data.
+  // A nested time counts only in a file that is all JSON. Among text lines, an object without its own time is
+  // more likely data that a program printed.
   const time = members.time ?? (context.json && nestedTime(object));
   return createEvent(detectDialect(members, object), message, {
     timeMs: findTime(time, object, context),
@@ -155,6 +161,7 @@ export function levelOfMembers(members: Members, object: JsonObject): Level | un
   if (/^severity_?number$/.test(found.name)) return levelOfOtelNumber(value);
   if (found.name === 'severitylevel') return AZURE_LEVELS[value];
   if (value < WINDOWS_LEVELS.length && isWindowsEvent(object)) return WINDOWS_LEVELS[value];
+  // Python's `levelno` is 10 below pino's scale: an error is 40 in Python and 50 in pino.
   return levelOfNumber(key === 'levelno' ? value + 10 : value);
 }
 
@@ -182,6 +189,7 @@ function detectDialect(members: Members, object: JsonObject): string {
   if ('@version' in object) return 'logstash-json';
   if ('short_message' in object) return 'gelf';
   if (time === '__REALTIME_TIMESTAMP') return 'journald-json';
+  // pino and Bunyan number their levels from 10 (trace) to 60 (fatal).
   if (typeof level?.value === 'number' && level.value >= 10 && level.value <= 60)
     return 'v' in object ? 'bunyan' : 'pino';
   if ('caller' in object && time === 'ts') return 'zap-json';

@@ -1,3 +1,4 @@
+/** Reads the first and last bytes of a file, so that its format can be detected without reading all of it. */
 import { detectCompression } from '../../../files/compression.ts';
 import { type Located, type OpenContent, openContent, readPart } from '../../../files/content.ts';
 import { markedUtf16, toUtf8 } from '../../../files/encoding.ts';

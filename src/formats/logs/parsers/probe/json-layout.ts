@@ -1,3 +1,7 @@
+/**
+ * Detects from the first and last bytes of a file whether it holds only JSON, and whether as one document or
+ * a sequence of values.
+ */
 import type { FormatContext } from '../format.ts';
 import { END_BYTES } from './file-ends.ts';
 

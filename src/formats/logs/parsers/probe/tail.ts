@@ -1,11 +1,14 @@
+/**
+ * Infers from the first and last lines of a log (its head and tail), before it is read, the year or date that
+ * its timestamps omit, and its margin: a prefix of every line, such as a line number. The timestamp parser
+ * gives a yearless time the latest year that keeps it before the upper bound `latestMs`, so these functions
+ * choose a year by moving that bound.
+ */
 import { isUtf8 } from 'node:buffer';
 import { DAY_MS } from '../../times/calendar.ts';
 import type { FormatContext } from '../format.ts';
 import { createRecordJoiner } from '../records/joiner.ts';
 import { END_BYTES } from './file-ends.ts';
-
-// What the last lines of a log show before it is read: its margin, and the year or date that its timestamps
-// omit.
 
 /** The times of the records in some sample lines, UTC ms. Only the context's timestamp parser keeps state from them. */
 export function recordTimes(lines: readonly string[], context: FormatContext): number[] {
@@ -101,7 +104,10 @@ export function hasOnlyIsoTimes(text: string): boolean {
   });
 }
 
-/** Parses only the lines with a time of day that follows no ISO date, and the last ones. False if that saves little. */
+/**
+ * Whether the timestamps of all lines have a full date. For speed, only the last 3 lines and those with a
+ * time of day outside an ISO date are parsed. False if those are more than half of the lines.
+ */
 function hasOnlyFullDates(lines: readonly string[], context: FormatContext): boolean {
   const { time } = context;
   const doubtful = lines.filter((line, i) => i >= lines.length - 3 || CLOCK.test(line.replace(ISO_TIME, '')));
@@ -114,15 +120,16 @@ function hasOnlyFullDates(lines: readonly string[], context: FormatContext): boo
 const YEAR_MS = 365.25 * DAY_MS;
 /** The lines sampled at each end. */
 const YEAR_SAMPLE_LINES = 16;
+/** Lines have the same layout if this many leading characters are equal apart from their digits. */
 const LAYOUT_CHARS = 12;
 /** The first line of `journalctl`, which gives the date of the journal's last entry. */
 const JOURNAL_END = /^-- (?:Logs begin|Journal begins) at [^,\n]{1,60}, ends? at \S{1,12} (\d{4}-\d\d-\d\d) /;
 const YEAR = /\b20\d\d[-/:. ]/;
 
 /**
- * Places timestamps without a year near the dated records at the ends of the same log, if the file was modified much
- * later, as a copy is. A date at another time of the year than the records without one is a stray. They are never after
- * the end that a journal's first line states.
+ * Places timestamps without a year near the dated records at the ends of the same log, if the file was
+ * modified much later, as a copy is. A dated record is ignored unless it is within 7 days of a yearless
+ * record's day of the year. No timestamp is placed after the end that the first line of `journalctl` states.
  */
 export function adoptYear(head: string, tail: string, context: FormatContext): void {
   const { time } = context;

@@ -1,4 +1,7 @@
-// Lines that look like records, but only add to the record before them.
+/**
+ * Recognizes lines that look like log records but only add to the record before them: PostgreSQL's details,
+ * and a JSON body, which is data printed below a line of text.
+ */
 import { isObject, type JsonObject } from '#common/json';
 import type { LogEvent } from '../../event.ts';
 import { hasOwnLevel } from '../json/envelopes.ts';

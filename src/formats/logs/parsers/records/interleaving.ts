@@ -1,13 +1,20 @@
-/** Keeps a writer's record open while other writers of the same file have their turn, so that its stack trace finds it. */
+/**
+ * Handles files in which the lines of several writers (containers or programs) are mixed, as in a Compose
+ * log. A writer's last record waits while other writers' lines pass, so that a stack trace can still be
+ * joined to it. The joiner (`joiner.ts`) is the code that groups lines into records.
+ */
 
 import { partitionPoint } from '#common/binary-search';
 import type { LogEvent } from '../../event.ts';
 import type { TraceJoiner } from '../traces/joiner.ts';
 import { MAX_KEPT_LINES } from './open-record.ts';
 
-/** A record waits for this many lines of others. */
+/** A record waits for at most this many lines of other writers. */
 export const MAX_WAIT_LINES = 40;
-/** Only such a line can be the first to continue a waiting record. The table's scan looks for it in a file's bytes. */
+/**
+ * Matches a line of a stack trace. Only such a line can be the first to continue a waiting record. The scan
+ * in `telemetry/table` also searches a file's bytes with this pattern.
+ */
 export const TRACE_MARK = /(?:Exception|Error)(?::|\\n|$)|(?:\t|\\t| {2})at \S|Traceback \(|Caused by: /m;
 
 /** An open record, with what the joiner knows of it. */

@@ -1,3 +1,10 @@
+/**
+ * Groups the lines of a log into records, such as a message with its stack trace. The open record is the
+ * latest one, which may still get lines. A header is the start of a record, with its time and level. An
+ * envelope is what a collector such as Docker puts around each line. A line in an envelope is "wrapped", and
+ * is "bare" if it has no header of its own. A batch is a line that holds many records, and a block is a JSON
+ * object printed on several lines.
+ */
 import { codeAt, isSpace, trimEnd } from '#common/chars';
 import { increment } from '#common/counting';
 import { type EventReceiver, isProblem, type LogEvent, lineNumberAt } from '../../event.ts';
@@ -91,7 +98,7 @@ export function createRecordJoiner(
   let isBare = false;
   /** The open record is in an envelope, so its further lines are too. */
   let isInEnvelope = false;
-  /** The envelope time of its last line. */
+  /** The envelope time of the open record's last line. */
   let lastMs: number | undefined;
   /** The latest line that had no escapes, so that it is not searched twice. */
   let lastPlain = '';
@@ -239,7 +246,8 @@ export function createRecordJoiner(
     if (open.format === 'access-log' || (found.pid ?? open.pid) !== open.pid) return false;
     if (continuesCrashReport(open, text)) return laterMs <= MAX_TRACE_DELAY_MS;
     if (isBare || mayBeJsonBody(open)) return false;
-    // The lines of a job come from many programs, and in bursts.
+    // The lines of a CI job come from many programs and in bursts, so there only an exception joins by its
+    // time.
     return laterMs <= SAME_WRITE_MS && (found.format !== CI || namesException(text));
   }
 
@@ -308,7 +316,8 @@ export function createRecordJoiner(
         (headersKnown && !full && !repeatsLastLine(current, stripEscapes(raw))) ||
         current.format === 'crash');
     if (joins) return append(raw, line);
-    // The exception below a routine line takes its time, to stay beside it. Further ones may be of any later time.
+    // An exception below a record that is less severe than a warning takes that record's time, to sort beside
+    // it. Further exceptions may be from any later time, so they get none.
     const isBelowRoutine = current?.level !== undefined && !isProblem(current.level);
     const timeMs = isBelowRoutine && (trace || namesException(text)) ? current?.timeMs : undefined;
     flush();

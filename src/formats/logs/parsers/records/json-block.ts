@@ -1,3 +1,6 @@
+/**
+ * Collects the lines of a pretty-printed JSON value in a log, called a block, and turns them into records.
+ */
 import { CLOSE_BRACE, codeAt, skipSpaces } from '#common/chars';
 import { isObject, membersOf } from '#common/json';
 import type { LogEvent } from '../../event.ts';

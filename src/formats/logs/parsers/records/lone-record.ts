@@ -1,4 +1,8 @@
-/** Parses a line that is a whole record wherever it stands, so that lines like it need not go through the joiner. */
+/**
+ * Parses a line that is a whole record whatever lines surround it, so that similar lines can skip the joiner,
+ * the slower code that groups lines into records. A header is the start of a record, with its time and level.
+ * An envelope is what a collector such as Docker puts around each line.
+ */
 
 import { codeAt, isSpace, trimEnd } from '#common/chars';
 import type { LogEvent } from '../../event.ts';
@@ -20,11 +24,14 @@ import { headerlessRecord } from './record-starts.ts';
 export interface LoneRecord {
   event: LogEvent;
   /**
-   * Whether it lacks a header of its own, inside an envelope or as JSON. It is then a record only after another such
-   * line, and may otherwise continue the record before it.
+   * Whether the line lacks a header of its own, inside an envelope or as JSON. Such a line is certain to be a
+   * record only after another such line, and may otherwise continue the record before it.
    */
   isBare: boolean;
-  /** Whether it is a line in an envelope that is never a record alone, such as a frame. Only its time and writer count. */
+  /**
+   * Whether the line is in an envelope and is never a record alone, such as a stack frame. Only its time and
+   * writer count.
+   */
   isPart: boolean;
 }
 
@@ -41,7 +48,8 @@ export function readAlone(raw: string, context: FormatContext): LoneRecord | und
   const isHeaderless = context.isHeaderless === true;
   const event = isHeaderless ? (found ? undefined : readHeaderless(text)) : found;
   if (event === undefined || Array.isArray(event)) return undefined;
-  // Any line but the first, which may be a whole log that lost its line feeds.
+  // 2 stands for any line but the first, which `addDoubts` checks for being a whole log that lost its line
+  // feeds.
   event.line = 2;
   event.raw = raw;
   const own = event.own?.raw;

@@ -1,3 +1,8 @@
+/**
+ * Rules for the open record, which is the latest record of a log and may still get lines: which lines it
+ * takes, and how it is completed. An envelope is what a collector such as Docker puts around each line, and a
+ * wrapped line is a line in an envelope. `own` holds the lines as the program wrote them.
+ */
 import { CLOSE_BRACE, codeAt, isSpace, OPEN_BRACE, trimEnd } from '#common/chars';
 import type { LogEvent } from '../../event.ts';
 import { isFrame } from '../../stack-trace.ts';
@@ -8,8 +13,6 @@ import { stripEscapes } from '../text/escapes.ts';
 import { namesException } from '../traces/grammar.ts';
 import { linksTraces, startsPythonTrace } from '../traces/python.ts';
 import { finishTracingPretty } from './tracing-pretty.ts';
-
-// Rules for the record that is being read: which lines it takes, and how it is completed.
 
 /** Shorter lines, such as braces and rulers, repeat in any output. */
 const MIN_REPEAT_CHARS = 30;

@@ -1,4 +1,7 @@
-// Lines without a header that start a record all the same.
+/**
+ * Decides whether a line without a header (a time or level at its start) begins a new record, although such
+ * lines usually continue the record before them. A routine record is one that is less severe than a warning.
+ */
 
 import { skipSpaces } from '#common/chars';
 import { isProblem, type LogEvent } from '../../event.ts';
@@ -28,7 +31,7 @@ export function headerlessRecord(text: string, timeMs: number | undefined): LogE
 }
 
 /**
- * Whether a line that would continue a record is its equal instead.
+ * Whether a line that would otherwise continue a record starts a new record instead.
  * @param isHeaderless whether the record's program wrote no header either
  */
 export function startsRecord(record: LogEvent, text: string, isHeaderless: boolean): boolean {
@@ -46,8 +49,8 @@ export function startsRecord(record: LogEvent, text: string, isHeaderless: boole
 }
 
 /**
- * Whether an exception is below a routine record that says nothing of it. Standard error and other threads write to the
- * same place, so it follows whatever was logged last.
+ * Whether an exception follows a routine record that does not mention it. Standard error and other threads
+ * write to the same file, so an exception follows whatever was logged last.
  */
 function isUnrelated(record: LogEvent, text: string): boolean {
   if (record.level === undefined || isProblem(record.level)) return false;
@@ -73,7 +76,7 @@ function isNewException(record: LogEvent, lines: string[], text: string, isHeade
     return indent <= skipSpaces(earlier, 0) && (indent > 0 || !ANNOUNCES.test(lines.at(-1) ?? ''));
   if (isProblem(record.level)) return false;
   if (isUnrelated(record, text)) return true;
-  // A logger prints the exception of a lesser record directly below it, or without indentation.
+  // A logger prints the exception of a routine record directly below the record, or without indentation.
   return isHeaderless || (indent > 0 && (record.level === undefined || lines.length > 1));
 }
 

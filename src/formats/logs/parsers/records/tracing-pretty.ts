@@ -1,3 +1,7 @@
+/**
+ * Completes a record that Rust's `tracing` library wrote in its pretty format, where the message is on the
+ * second line.
+ */
 import type { LogEvent } from '../../event.ts';
 
 /**

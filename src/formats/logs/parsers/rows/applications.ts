@@ -1,3 +1,7 @@
+/**
+ * The log formats of languages, libraries and application servers. Each format is a row: a regular expression
+ * for the start of a line, with sample lines. `row.ts` explains a row's members.
+ */
 import { splitQuotedMessage, splitTrailingPairs } from '../text/pairs.ts';
 import type { FormatRow } from './row.ts';
 
@@ -151,7 +155,7 @@ export const APPLICATION_ROWS: readonly FormatRow[] = [
       },
     ],
   },
-  // The same with a month of one digit.
+  // PyTorch's variant of glog, whose month may have one digit.
   {
     name: 'pytorch',
     family: 'klog',
@@ -267,7 +271,7 @@ export const APPLICATION_ROWS: readonly FormatRow[] = [
       },
     ],
   },
-  // Its server log, which adds the machine and six more groups.
+  // WebLogic's server log, which adds the machine and six more groups.
   {
     name: 'weblogic-server',
     family: 'weblogic',

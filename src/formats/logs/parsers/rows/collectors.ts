@@ -1,3 +1,8 @@
+/**
+ * The formats of log collectors and process launchers, which put a prefix before another program's line. Each
+ * format is a row: a regular expression for the prefix, with sample lines. `rest: 'line'` parses the text
+ * after the prefix as a log line. `row.ts` explains the other members.
+ */
 import type { FormatRow } from './row.ts';
 
 /**
@@ -49,7 +54,7 @@ export const COLLECTOR_ROWS: readonly FormatRow[] = [
     rest: 'line',
     samples: [{ text: '#10 1.515 ERROR: boom', level: 'error', message: 'ERROR: boom' }],
   },
-  // The same in a CI log, which stamps each line.
+  // BuildKit's output in a CI log, which puts a timestamp before each line.
   {
     name: 'buildkit-stamped',
     after: 'time',
@@ -79,7 +84,7 @@ export const COLLECTOR_ROWS: readonly FormatRow[] = [
       },
     ],
   },
-  // The same where the ID has the length of an epoch time and was parsed as one.
+  // Papertrail archives whose ID has the length of an epoch time, and was parsed as a timestamp.
   {
     name: 'papertrail-long-id',
     family: 'papertrail',

@@ -1,4 +1,8 @@
-// Layouts that belong to no particular product. The header scanner finds their level, logger and message.
+/**
+ * Log formats that belong to no particular product. Each format is a row: a regular expression for the start
+ * of a line, with sample lines (`row.ts`). With `rest: 'header'`, the generic scanner (`header/scan.ts`)
+ * finds the level, logger and message in the remaining text.
+ */
 
 import type { FormatRow } from './row.ts';
 

@@ -1,3 +1,8 @@
+/**
+ * Log formats that spread a record's time, level and message over several lines. Each format is a row
+ * (`row.ts`): `pattern` matches the first line, `takesLine` claims the further lines, and `finish` reads
+ * them.
+ */
 import type { LogEvent } from '../../event.ts';
 import { epochTextToMs } from '../../times/epoch.ts';
 import type { FormatContext } from '../format.ts';
@@ -47,7 +52,9 @@ function finishMinio(event: LogEvent): void {
   event.message = /^Error: (.*)/m.exec(text)?.[1] ?? raw;
 }
 
-/** An entry ends at the next one, or at a timestamped record of the error log. */
+/**
+ * An entry ends at the next entry, or at a record of the error log, which starts with the `2` of its year.
+ */
 function continuesMysqlSlow(event: LogEvent, text: string): boolean {
   if (text.startsWith('# Time: ') || text.startsWith('2')) return false;
   return (
@@ -83,7 +90,7 @@ function finishMysqlSlow(event: LogEvent, { time }: FormatContext): void {
   event.message = content.map((line) => line.replace(/^# /, '').trim()).join(' ') || raw;
 }
 
-/** Formats that spread the parts of a record over several lines. The pattern finds the first. */
+/** The formats whose records have several lines, in the order in which they are tried. */
 export const MULTILINE_ROWS: readonly FormatRow[] = [
   // java.util.logging's SimpleFormatter. After the time comes a class, with its package, its method or both.
   {

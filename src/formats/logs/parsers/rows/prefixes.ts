@@ -1,7 +1,12 @@
+/**
+ * Log formats in which a name, such as a container or a client, comes before the rest of the line. Each
+ * format is a row: a regular expression for the start of a line, with sample lines. `row.ts` explains a row's
+ * members.
+ */
 import { STEP_WORD } from '../envelopes/unwrap.ts';
 import type { FormatRow } from './row.ts';
 
-/** Names before a line. Ordinary text may look like them, so they are tried after all formats of products. */
+/** Ordinary text may look like these prefixes, so they are tried after all formats of products. */
 export const PREFIX_ROWS: readonly FormatRow[] = [
   // Compose's report on a container that finished or was asked to stop (128 plus SIGINT or SIGTERM).
   {

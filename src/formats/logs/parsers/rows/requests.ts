@@ -1,3 +1,7 @@
+/**
+ * The formats of request logs. Each format is a row: a regular expression for the start of a line, with
+ * sample lines. `row.ts` explains a row's members.
+ */
 import type { FormatRow } from './row.ts';
 
 /** The request logs of load balancers and web frameworks. */

@@ -1,3 +1,9 @@
+/**
+ * Defines rows and compiles them into parsers. A row is a log format that is declared as data: a regular
+ * expression whose named groups give the parts of a record. A header is the start of a line before its
+ * message. An envelope is what a collector such as Docker puts around a program's line. A node is the
+ * process, pod or machine that wrote a record.
+ */
 import type { Level, LogEvent } from '../../event.ts';
 import { rejectEnvelope, unwrap } from '../envelopes/unwrap.ts';
 import {
@@ -44,7 +50,10 @@ export interface FormatRow extends BaseFormat {
    * or a message that this function unquotes and separates from its attributes.
    */
   readonly rest?: 'line' | 'header' | ((text: string) => MessageParts);
-  /** What that other line must have of its own, if ordinary text may look like this row's prefix. */
+  /**
+   * With `rest: 'line'`, what the inner line must have of its own. Set it if ordinary text may look like this
+   * row's prefix.
+   */
   readonly needs?: 'header' | 'time' | 'time and level';
   /** Whether `beforeTime` also fits a message, such as `expires `. In an envelope with a time, it then needs a level or a component. */
   readonly isWeak?: boolean;

@@ -1,3 +1,7 @@
+/**
+ * The log formats of databases and storage systems. Each format is a row: a regular expression for the start
+ * of a line, with sample lines. `row.ts` explains a row's members.
+ */
 import { type MessageParts, unquote } from '../text/pairs.ts';
 import type { FormatRow } from './row.ts';
 

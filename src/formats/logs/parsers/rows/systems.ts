@@ -1,3 +1,7 @@
+/**
+ * The log formats of operating systems, devices and cluster software. Each format is a row: a regular
+ * expression for the start of a line, with sample lines. `row.ts` explains a row's members.
+ */
 import type { FormatRow } from './row.ts';
 
 /** What the layouts of Android's logcat share. The level `A` stands for a failed assertion. */

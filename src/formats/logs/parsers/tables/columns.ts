@@ -1,3 +1,8 @@
+/**
+ * Works out which columns of a log table, such as a CSV export, hold the time, message, level and secrets:
+ * from their names, or else from their values. A role is the meaning of a name, such as time or node
+ * (`json/keys.ts`).
+ */
 import { maxBy } from '#common/collections';
 import { sumBy } from '#common/counting';
 import { isSecretName } from '#common/safety/secrets/secret-names';
@@ -28,7 +33,7 @@ export interface TableHeader {
   keys: readonly string[];
   /** Index of the message column, or -1. */
   message: number;
-  /** It and the columns that stand in for it where it is empty. */
+  /** The message column, and the columns that stand in for it in rows where it is empty. */
   messages?: readonly number[];
   /** The rows are HTTP requests without a text. `message` is the column of their targets. */
   isRequests?: boolean;
@@ -38,7 +43,7 @@ export interface TableHeader {
   secrets: readonly number[];
 }
 
-/** Whether each row is a line of a log in an envelope, as in `time,level,message`. */
+/** Whether each row holds a log line, with the other columns as its metadata, as in `time,level,message`. */
 export function hasLogLines({ kind, isRequests }: TableHeader): boolean {
   return kind === 'export' && isRequests !== true;
 }
@@ -68,7 +73,9 @@ const lastSegment = (key: string): string => key.slice(key.lastIndexOf('.') + 1)
 /** Prefixes for the other end of a call. */
 const REMOTE = /peer|remote|client|server|upstream|target|dest|origin|req|http|url|db|net/;
 
-/** If no column names the node or the service as a whole, one may by its last segment: `meta.hostName`. */
+/**
+ * If no column's whole name means the node or the service, a name's last segment may do so: `meta.hostName`.
+ */
 function withWriterKeys(keys: readonly string[]): string[] {
   const known = new Set(keys.map((key) => roleOfKey(key)?.slot));
   return keys.map((key) => {

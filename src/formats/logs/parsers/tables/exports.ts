@@ -1,3 +1,8 @@
+/**
+ * Turns a row of a log table, such as a CSV export, into a record. Labels are the cells other than the time
+ * and the message. They form the row's envelope: the metadata around the logged line, such as its host and
+ * level.
+ */
 import { isObject, type JsonObject } from '#common/json';
 import type { Cell } from '../../../tables/cells.ts';
 import type { LogEvent } from '../../event.ts';
@@ -42,7 +47,9 @@ export function recordOfRow(row: string, header: TableHeader, context: FormatCon
   return event.message === '' && first.trim() === '' ? createEvent('export', rest.join('\n'), event) : event;
 }
 
-/** Such a number is written in the same way again, so no digit of a version or an id is lost. */
+/**
+ * Whether a text survives conversion to a number and back, so that no digit of a version or an id is lost.
+ */
 export const isPlainNumber = (value: unknown): boolean =>
   Number.isFinite(Number(value)) && String(Number(value)) === value;
 
@@ -84,7 +91,10 @@ interface RowEnvelope {
   attributes: JsonObject | undefined;
 }
 
-/** Most tables repeat a few combinations of host, service and level. One with an id in each row fills this at once. */
+/**
+ * The envelopes that were read, by their labels. Most tables repeat a few combinations of host, service and
+ * level. A table with an id in each row reaches `MAX_KNOWN`, and is then read without this cache.
+ */
 const knownEnvelopes = new WeakMap<TableHeader, Map<string, RowEnvelope>>();
 const MAX_KNOWN = 1_000;
 
@@ -137,6 +147,7 @@ function rowLabels(cells: readonly Cell[], { keys, times }: TableHeader, message
 export function rowMessage(cells: readonly Cell[], column: number): string {
   const cell = cells[column];
   if (cell === undefined) return '';
+  // One space is ordinary padding after a delimiter. Indentation takes at least two.
   if (cell.quoting !== 'none' || cell.padding < 2) return cell.value;
   const padding = cells.reduce((most, other) => (other === cell ? most : Math.max(most, other.padding)), 0);
   const indent = cell.padding - padding;

@@ -1,3 +1,7 @@
+/**
+ * Decides from its first lines whether a file is a table, such as a CSV export of logs, and finds the header
+ * row that names its columns. A header of kind `export` has a time and a message column.
+ */
 import { splitCells } from '../../../tables/cells.ts';
 import { declaredDelimiter, splitHeader } from '../../../tables/delimiter.ts';
 import { isEmptyRow } from '../../../tables/rows.ts';
@@ -34,7 +38,7 @@ export function findHeader(lines: readonly string[], fileName: string): TableHea
   const declared = declaredDelimiter(lines[0] ?? '');
   const candidates = lines.flatMap((text, index) => parseHeader(text, declared, index + 1) ?? []);
   const isTableFile = TABLE_FILE.test(fileName);
-  // Below a line of as many names, it is a row of words.
+  // A candidate below another with as many names is a row of words, and not the header.
   const isTopmost = ({ names, line }: TableHeader): boolean =>
     !candidates.some((above) => above.line < line && above.names.length === names.length);
   const header =

@@ -1,3 +1,7 @@
+/**
+ * Splits the body of a log table, such as a CSV export, into rows and cells, and masks the cells that hold
+ * secrets.
+ */
 import { type Cell, splitCells } from '../../../tables/cells.ts';
 import { respellNumber } from '../../../tables/numbers.ts';
 import {

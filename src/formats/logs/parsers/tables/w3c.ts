@@ -1,11 +1,13 @@
+/**
+ * Parses the W3C Extended Log File Format (https://www.w3.org/TR/WD-logfile.html), as IIS and CloudFront
+ * write it. Lines that start with `#` are directives, and `#Fields` names the columns.
+ */
 import type { JsonObject } from '#common/json';
 import type { LogEvent } from '../../event.ts';
 import { createEvent, type FormatContext } from '../format.ts';
 import { timeOfValue } from '../json/record.ts';
 import { createHeader, type TableHeader } from './columns.ts';
 import { cellsOfRow } from './rows.ts';
-
-// The W3C Extended Log File Format (https://www.w3.org/TR/WD-logfile.html), as IIS and CloudFront write it.
 
 const FIELDS = /^#Fields:/i;
 const DIRECTIVE = /^#(?:Version|Software|Start-Date|End-Date|Date|Remark):/i;

@@ -1,3 +1,5 @@
+/** Removes color codes and other escapes from a log line before it is parsed. */
+
 const ESCAPE = '\u001b';
 const NO_BREAK_SPACE = '\u00a0';
 const ESCAPE_IN_JSON = '\\u001b';

@@ -1,3 +1,8 @@
+/**
+ * Maps the words, letters and numbers that loggers use for severity to six levels, and finds a level in a
+ * line of unknown layout. A word counts only if the layout sets it apart, so that a sentence that mentions
+ * `ERROR` does not become an error. A problem is a warning or worse.
+ */
 import { isProblem, type Level } from '../../event.ts';
 
 export const LEVELS: readonly Level[] = ['trace', 'debug', 'info', 'warn', 'error', 'fatal'];
@@ -45,6 +50,8 @@ const SEVERITIES: readonly Level[] = ['fatal', 'fatal', 'fatal', 'error', 'warn'
  */
 export function levelOfNumber(value: number): Level | undefined {
   if (value < 10) return SEVERITIES[value];
+  // Each threshold lies between two levels of its scale. An error is 50 in pino, 1000 in java.util.logging
+  // and 40000 in logback.
   if (value <= 100) return byThresholds(value, [15, 25, 35, 45, 55]);
   if (value < 5000) return byThresholds(value, [450, 650, 850, 950, 1100]);
   return byThresholds(value, [7500, 15_000, 25_000, 35_000, 45_000]);

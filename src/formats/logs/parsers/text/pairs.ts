@@ -1,3 +1,7 @@
+/**
+ * Parses the `key=value` pairs of logfmt, and separates a message from the pairs that a logger wrote after
+ * it.
+ */
 import type { JsonObject } from '#common/json';
 import { endOfString } from '../../../json/text.ts';
 

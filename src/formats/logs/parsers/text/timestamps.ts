@@ -1,4 +1,7 @@
-// Finds timestamps by their look. The timestamp parser cannot search, because it learns from all that it reads.
+/**
+ * Finds where a timestamp starts in a line, with regular expressions alone. `TimestampParser` cannot be used
+ * to search, because every timestamp that it reads changes its state.
+ */
 
 const MONTH = '(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)[a-z]{0,6}';
 const WEEKDAY = '(?:(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun),? )?';

@@ -1,4 +1,8 @@
-/** In a file whose newest record comes first, either the records were reversed or all the lines. Its stack traces show which. */
+/**
+ * Detects whether the stack traces in a log are upside down. In a file whose newest record comes first,
+ * either the records or all the lines were reversed, and the traces show which. A title is the line that
+ * starts a trace, such as the exception.
+ */
 
 import { isFrame, isGoLocation } from '../../stack-trace.ts';
 import { startsPythonTrace } from './python.ts';

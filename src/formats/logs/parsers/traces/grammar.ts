@@ -1,3 +1,9 @@
+/**
+ * Recognizes the lines of Java, .NET, Node.js and Python stack traces, for logs in which every line of a
+ * trace has its own header (time and level). A title is the line above the first frame. An `at` frame is one
+ * that starts with `at `. A link is Python's sentence between two chained traces, and a group is Python's
+ * exception group.
+ */
 import { CLOSE_BRACKET, CLOSE_PAREN, codeAt, isDigit, SPACE } from '#common/chars';
 import { isProblem, type LogEvent } from '../../event.ts';
 import { isPythonError, linksTraces, PYTHON_TITLE, startsPythonTrace } from './python.ts';

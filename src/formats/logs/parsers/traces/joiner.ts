@@ -1,3 +1,9 @@
+/**
+ * Rejoins a stack trace that a logger wrote line by line, each line with its own header (time, level and
+ * logger). A title is the line above the first frame, such as `Traceback (most recent call last):`. The error
+ * line is the logged message above the title. `current` is the latest record of the caller,
+ * `records/joiner.ts`.
+ */
 import { codeAt, digitsEnd, isDigit, isSpace, skipSpaces, trimEnd } from '#common/chars';
 import { type LogEvent, lineNumberAt } from '../../event.ts';
 import { appendLine, hasContinuationRules, isSameStream } from '../records/open-record.ts';
@@ -126,7 +132,10 @@ export class TraceJoiner {
   }
 }
 
-/** Whether a record may be the start of a trace. The table's scan must leave such lines to the joiner. */
+/**
+ * Whether a record may be the start of a trace. The scan in `telemetry/table` must not skip the joiner for
+ * such lines.
+ */
 export function mayStartTrace(event: LogEvent): boolean {
   return isTraceTitle(event) || parseFrame(event.message) !== undefined;
 }
