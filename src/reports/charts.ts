@@ -1,4 +1,7 @@
-/** The data of the incident report's charts, as the browser gets it. Times are milliseconds since the epoch. */
+/**
+ * The data of the incident report's charts, as the browser gets it. Times are milliseconds since the epoch. A node is a
+ * process, pod or machine, and has one lane in the timeline. A detail is a section of the page that opens in a dialog.
+ */
 
 import type { Tone } from './document.ts';
 
@@ -17,7 +20,7 @@ export interface Rates {
 
 export interface Lane {
   node: string;
-  /** Later ones cover earlier ones. Empty for a node without timed records. */
+  /** Later states are drawn over earlier ones. Empty for a node without timed records. */
   states: (Period & { state: NodeState })[];
   /** One for each view. */
   rates: Rates[];

@@ -1,4 +1,7 @@
-/** Renders a document as one self-contained HTML file. Its text needs no script; charts and dialogs do. */
+/**
+ * Renders a document as one self-contained HTML file. Its text needs no script; charts and dialogs do. A document is
+ * the format-neutral content of a report; see `document.ts`.
+ */
 
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';

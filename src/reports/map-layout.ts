@@ -1,4 +1,6 @@
-/** Orders and places the services of a map. */
+/**
+ * Orders the edges of a service map, the graph of which service calls which, and gives each service a column and a row.
+ */
 
 export interface MapLink {
   readonly from: string;
@@ -12,7 +14,9 @@ interface LayoutStep<Edge> {
   closesCycle: boolean;
 }
 
-/** Visits every edge once, starting at the services that nobody calls. It recurses, so pass at most a few hundred. */
+/**
+ * Visits every edge once, starting at the services that nobody calls. It recurses, so pass at most a few hundred edges.
+ */
 export function walkEdges<Edge extends MapLink>(edges: readonly Edge[]): LayoutStep<Edge>[] {
   const outgoing = Map.groupBy(edges, ({ from }) => from);
   const called = new Set(edges.map(({ to }) => to));

@@ -1,4 +1,7 @@
-/** Renders a document as Markdown in which no input text can become markup. */
+/**
+ * Renders a document as Markdown in which no input text can become markup. A document is the format-neutral content of
+ * a report; see `document.ts`. Charts and details are left out.
+ */
 
 import { codeBlock, codeSpan, escapeMarkdown } from '#common/safety/markup';
 import { type Block, type Inline, inlinesOf, isEmpty, type PageDocument, type Text } from './document.ts';

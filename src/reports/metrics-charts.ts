@@ -1,4 +1,7 @@
-/** The data of the metrics report's charts, as the browser gets it. Times are on the clock of their series. */
+/**
+ * The data of the metrics report's charts, as the browser gets it. Times are on the clock of their series. The baseline
+ * is a series' normal behavior, and its peers are the same metric on other nodes.
+ */
 
 export type AxisRange = [from: number, to: number];
 

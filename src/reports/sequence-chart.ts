@@ -1,4 +1,7 @@
-/** The data of an experiment's sequence diagram, and its steps as text. */
+/**
+ * The data of an experiment's sequence diagram, and its steps as text. An experiment runs a program and injects faults,
+ * such as a delayed message or a partition.
+ */
 
 export interface SequenceStep {
   /** Since the first step. */

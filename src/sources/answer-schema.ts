@@ -1,4 +1,7 @@
-/** The answer of `fetch_telemetry`. */
+/**
+ * The schema of the answer of `fetch_telemetry`, the tool that copies logs, traces or metrics from a source (a
+ * configured system such as Loki) into local files.
+ */
 
 import { z } from 'zod';
 import {
@@ -16,7 +19,7 @@ import {
 
 const signal = z.enum(['logs', 'traces', 'metrics']);
 
-/** A label, or the scopes. */
+/** The values of one label, or the scopes (namespaces, tables, indexes and the like) that a source offers. */
 const listing = z.object({
   name: string,
   /** `checkout (1200)`, the commonest first. */

@@ -1,4 +1,7 @@
-/** The answers of `fetch_telemetry`, as data and as Markdown. */
+/**
+ * Builds the answers of `fetch_telemetry` that list the sources or describe a capture. A capture is the folder of files
+ * that one fetch stored. It is "cut" if the fetch ended early and can be resumed.
+ */
 
 import type { NextStep } from '#common/answer-fields';
 import { counted } from '#common/plural';
@@ -19,7 +22,10 @@ const READERS: Readonly<Record<TelemetrySignal, { tool: string; why: string }>> 
   metrics: { tool: 'analyze_metrics', why: 'what moved first' },
 };
 
-/** Sends no request. Captures that were cut are offered, since a canceled call returns no path. */
+/**
+ * Lists the configured sources without sending a request. Cut captures are offered too, since a canceled call returns
+ * no path.
+ */
 export async function listSources(
   configs: readonly SourceConfig[],
   captures: readonly StoredCapture[],

@@ -1,3 +1,8 @@
+/**
+ * The arguments of `fetch_telemetry`, and their conversion to the request that a source (a system such as Loki) gets. A
+ * "scope" is a part of a source, such as a namespace or a table. A "selector" chooses records in the source's own
+ * language.
+ */
 import { z } from 'zod';
 import { flag } from '#common/flags';
 import { UserError } from '#common/user-error';

@@ -1,4 +1,7 @@
-/** Reads the sources that the user configured. No message repeats an address, which may hold a password. */
+/**
+ * Reads the sources that the user configured. No message repeats an address, which may hold a password. A definition
+ * has the form `NAME=KIND:ADDRESS#option=value&...`, where the kind is a product such as `loki`.
+ */
 
 import { unescape as percentDecode } from 'node:querystring';
 import { digestOf } from '#common/json';
@@ -35,6 +38,7 @@ export function parseSources(definitions: readonly string[], env: Environment): 
   const all = [...parseList(inVariable, 'DSDEBUG_SOURCES'), ...parseList(definitions, '--source')];
   const configs = [...new Map(all.map((config) => [config.name, config])).values()];
   return configs.map((config) => {
+    // Rivals are the kinds of the sources at other servers that could claim the same login variables.
     const rivals = configs
       .filter((other) => originOf(other.address) !== originOf(config.address) && !hasOwnLogin(other))
       .map(({ kind }) => kind);

@@ -1,3 +1,7 @@
+/**
+ * Opens a configured source (a system such as Loki) for one call. It collects the credentials that the source uses, so
+ * that they can be removed from every message.
+ */
 import { errorMessage } from '#common/errors';
 import { counted } from '#common/plural';
 import { maskSecrets, removeSecrets } from '#common/safety/mask-secrets';
@@ -9,12 +13,17 @@ const CHECK_TIMEOUT_MS = 15_000;
 
 /** A source that is open for one call. */
 export interface SourceConnection {
-  /** With the signal and selector language of the source's delegate, once it has one. */
+  /**
+   * The source's kind. If the source reads through a delegate, as Grafana does through Loki, the signal and help texts
+   * are the delegate's.
+   */
   readonly kind: SourceKind;
   source: SourceReader;
   /** Says that the server limited the rate of requests, which may be why a call ran out of time. */
   rateLimit?: string;
-  /** What the source has registered with `identify`. */
+  /**
+   * The server, tenant and so on that the source has registered with `identify`. A resumed fetch must find the same.
+   */
   identity: Set<string>;
   /** Removes the source's credentials, and anything else that looks like a secret, from a message. */
   scrub(text: string): string;

@@ -1,4 +1,7 @@
-/** The answer to `describe`: what each source holds, and the call that fetches it. */
+/**
+ * Builds the answer of `fetch_telemetry` with `describe`: the labels and scopes (namespaces, tables and the like) that
+ * each source holds, and the call that would fetch its records.
+ */
 
 import type { NextStep } from '#common/answer-fields';
 import { errorMessage } from '#common/errors';
@@ -18,11 +21,15 @@ import { type SourceConfig, type SourceDescription, type SourceKind, UnknownName
 
 const MAX_BYTES = 10_000;
 const MAX_WARNING_CHARS = 500;
+/** The most labels of a source, and values of a label, that are shown before the answer is shrunk to `MAX_BYTES`. */
 const CAPS = { labels: 40, values: 40 };
 
 type Described = SourceDescription & { config: SourceConfig; kind: SourceKind };
 
-/** Asks all sources at once. One that fails is a warning. @throws UserError if all fail */
+/**
+ * Asks all sources at once. A source that fails becomes a warning.
+ * @throws UserError if all fail
+ */
 export async function describeSources(
   configs: readonly SourceConfig[],
   asked: Manifest['asked'],

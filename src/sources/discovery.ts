@@ -1,4 +1,7 @@
-/** What a source holds, as an answer and as advice after a fetch that found nothing. */
+/**
+ * Lists the labels and scopes (namespaces, tables and the like) that a source holds. The lists serve the answer to
+ * `describe`, and suggest similar names after a fetch that found nothing.
+ */
 
 import { distinct } from '#common/collections';
 import { iso } from '#common/iso';
@@ -9,10 +12,12 @@ import type { SourceConnection } from './connection.ts';
 import type { LabelListing, SourceDescription, SourceQuery } from './source.ts';
 
 const MAX_VALUE_CHARS = 100;
+/** The most suggestions for one unknown word. */
 const NEAREST = 3;
+/** The most labels, values of a label, and scopes that the advice lists. */
 const HINT = { labels: 6, values: 4, scopes: 8 };
 const WORD = /[\p{L}\p{N}][\p{L}\p{N}_./:-]{1,100}/gu;
-/** Longer lists are compared only by containment, since an edit distance is slow. */
+/** Names after this many are compared only by containment, since an edit distance is slow. */
 const MAX_COMPARED = 2_000;
 
 /** Asks a source, and orders each listing by count. */
@@ -85,9 +90,11 @@ function nearestNames(selector: string, listings: readonly LabelListing[]): stri
       const wanted = word.toLowerCase();
       const distanceTo = (text: string, i: number): number => {
         const [short = '', long = ''] = [wanted, text].sort((a, b) => a.length - b.length);
+        // Containment counts as less than one edit. Words of one or two letters would be contained in too many names.
         if (short.length > 2 && long.includes(short)) return 1 - short.length / long.length;
         return i < MAX_COMPARED ? editDistance(wanted, text.slice(0, MAX_VALUE_CHARS)) : Infinity;
       };
+      // One edit is allowed for every three letters: `chekout` finds `checkout`.
       return known
         .map(({ text, shown }, i) => ({ shown, distance: distanceTo(text.toLowerCase(), i) }))
         .filter(({ distance }) => distance <= Math.max(1, wanted.length / 3))

@@ -111,7 +111,8 @@ export async function requestWithRetries(
       const refusal = error instanceof errors.RequestRetryError ? error : undefined;
       const askedMs = pauseAskedBy(refusal?.headers['retry-after']);
       if (refusal?.statusCode === 429) onRateLimit?.(askedMs);
-      // undici discards the body of such a status, and that of the last attempt says what is wrong.
+      // undici discards the body of a response with a retried status. The last attempt retries no status, so that its
+      // body can say what is wrong.
       if (counter === MAX_RETRIES) statusCodes.length = 0;
       const pauseMs = Math.max(askedMs, FIRST_PAUSE_MS * 2 ** (counter - 1));
       const isTransient = refusal !== undefined || TRANSIENT.test(`${errorCode(error)}`);

@@ -1,4 +1,7 @@
-/** Where a source's requests go, and with which login. A login goes only to the server that it was set for. */
+/**
+ * Where a source's requests go, and with which login. A login goes only to the server that it was set for. The login
+ * comes from the source's options or from a product's environment variables, such as `LOKI_TOKEN`.
+ */
 
 import { readFileSync } from 'node:fs';
 import { errorCode } from '#common/errors';
@@ -109,7 +112,7 @@ function withValues(headers: NonNullable<Endpoint['headers']>): Endpoint['header
   return Object.fromEntries(Object.entries(headers).filter(([, value]) => value !== undefined));
 }
 
-/** Read for each call, since such tokens are rotated. */
+/** The file is read for each call, since such tokens are rotated. */
 function readToken(path: string | undefined): string | undefined {
   try {
     return path ? readFileSync(path, 'utf8').trim() : undefined;

@@ -1,4 +1,8 @@
-/** Stores the pages of a source as a capture, until the window, a limit or the time budget ends. */
+/**
+ * Fetches from a source (a system such as Loki) page by page, and stores the pages as a capture: a local folder of
+ * plain files with a manifest. The fetch runs until the time window, a limit or the time budget ends. A capture that
+ * ended early is "cut", and its manifest keeps the source's cursor, from which a later call continues.
+ */
 
 import { setMaxListeners } from 'node:events';
 import { basename } from 'node:path';
@@ -33,7 +37,7 @@ const OUT_OF_TIME = 'the time budget ended';
 export interface FetchJob {
   config: SourceConfig;
   asked: Manifest['asked'];
-  /** For this call. */
+  /** The most records that this call may add. */
   maxRecords: number;
   /** The capture to continue. */
   earlier?: StoredCapture;
@@ -57,7 +61,7 @@ interface EarlyEnd {
   why: string;
   /** Whether the source failed, rather than a limit being reached. */
   isFailure?: boolean;
-  /** Whether it failed for a name in the request. */
+  /** Whether the source failed because it does not know a name in the request. */
   isUnknownName?: boolean;
 }
 
@@ -108,10 +112,11 @@ export function stopSignal({ signal, deadlineMs }: Pick<FetchContext, 'signal' |
 } {
   const controller = new AbortController();
   const leftMs = ((deadlineMs ?? Infinity) - performance.now()) * (1 - COMMIT_SHARE);
+  // `setTimeout` fires at once for a delay of 2^31 ms or more.
   const timer =
     leftMs < 2 ** 31 ? setTimeout(() => controller.abort(OUT_OF_TIME), Math.max(0, leftMs)) : undefined;
   const stop = AbortSignal.any([controller.signal, ...(signal ? [signal] : [])]);
-  // Each request in flight listens, and more than ten are no leak.
+  // Each request in flight adds a listener, so Node's warning about more than ten listeners would be false.
   setMaxListeners(0, stop);
   return {
     signal: stop,
@@ -131,6 +136,7 @@ async function storePages(
   { settings, signal, onProgress }: FetchContext,
 ): Promise<EarlyEnd | undefined> {
   const { kind, source, scrub, identity } = connection;
+  // One capture may take half of the space for all captures.
   const maxBytes = settings.limitBytes / 2;
   const lastRecord = writer.records + maxRecords;
   const pages = source.fetch({
@@ -209,6 +215,7 @@ function buildManifest(
   { cursor, ...notes }: FetchNotes,
   cut: EarlyEnd | undefined,
 ): Manifest {
+  // The minute of slack avoids a warning about a window that ends about now.
   if (Date.parse(asked.until) > Date.now() + 60_000)
     notes.warnings.push('The window ends in the future, so records that arrive later are not included.');
   return {

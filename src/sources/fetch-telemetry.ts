@@ -1,4 +1,7 @@
-/** The `fetch_telemetry` tool: lists or describes the sources, starts a fetch or continues one. */
+/**
+ * The `fetch_telemetry` tool: lists or describes the sources, starts a fetch or continues one. A source is a configured
+ * system such as Loki, and a capture is the local folder that one fetch stores.
+ */
 
 import { basename } from 'node:path';
 import { UserError } from '#common/user-error';

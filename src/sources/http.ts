@@ -13,10 +13,11 @@ import type { Endpoint, SourceContext } from './source.ts';
 
 /** How long a server may say nothing, over all requests since its last answer. */
 const PATIENCE_MS = 60_000;
-/** A request that may shrink gets this share of that time, which leaves the rest to a smaller one. */
+/** A request with `mayShrink` gets this share of `PATIENCE_MS`, which leaves the rest for a smaller request. */
 const FIRST_WAIT_SHARE = 2 / 3;
-/** For a query that is known to take long. */
+/** A request with `isSlow` may take this many times as long. */
 const SLOW_FACTOR = 5;
+/** The time limit of a request with `isCleanup`. */
 const CLEANUP_MS = 2_000;
 const MAX_BODY_BYTES = 128 * 2 ** 20;
 const MAX_ERROR_BYTES = 64 * 2 ** 10;
@@ -38,7 +39,9 @@ export interface HttpRequest {
   query?: Readonly<Record<string, string | readonly string[] | undefined>>;
   /** Text is sent as it is, `URLSearchParams` as a form, and other objects as JSON. */
   body?: string | object;
-  /** Releases something on the server: sent briefly, even if the fetch was aborted. */
+  /**
+   * The request releases something on the server. It is sent with a short time limit, even if the fetch was aborted.
+   */
   isCleanup?: boolean;
   /** The caller asks for less after a timeout, so the same request is not repeated. */
   mayShrink?: boolean;
@@ -91,7 +94,7 @@ export class HttpClient {
   readonly #endpoint: Endpoint;
   readonly #context: SourceContext;
   readonly #secrets: readonly string[];
-  /** How long it was waited for since its last answer. */
+  /** How long the client has waited for the server since the server's last answer. */
   #silentMs = 0;
   /** The path before that of each request, once the endpoint's own or its fallback has answered. */
   #route: ServerRoute | undefined;
@@ -244,7 +247,10 @@ export class HttpClient {
   }
 }
 
-/** Whether an error is an answer of the server with these words. A rate limit is about no single request. */
+/**
+ * Whether an error is an HTTP error whose body matches `words`. HTTP 429 never counts, since it says nothing about the
+ * request.
+ */
 export function serverSaid(error: unknown, words: RegExp = /^/): boolean {
   return error instanceof HttpError && error.status !== 429 && words.test(error.body);
 }

@@ -1,4 +1,4 @@
-/** Names and their values, as `describe` lists them. */
+/** Counts the values of labels, for the answer in which `fetch_telemetry` describes what a source holds. */
 
 import { tally } from '#common/collections';
 import type { LabelListing } from './source.ts';

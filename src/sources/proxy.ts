@@ -1,4 +1,7 @@
-/** Chooses a server's proxy from the usual variables. */
+/**
+ * Chooses a server's proxy from the variables `https_proxy`, `http_proxy`, `all_proxy` and `no_proxy`, in lower or
+ * upper case.
+ */
 
 import { BlockList, isIP } from 'node:net';
 import { unescape as percentDecode } from 'node:querystring';
@@ -6,7 +9,9 @@ import { UserError } from '#common/user-error';
 import type { Environment } from './source.ts';
 
 const LOOPBACK = /^(?:localhost|127(?:\.\d+){3}|\[::1\])$/;
-/** The scheme that each accepted one stands for. A SOCKS proxy always resolves the server's name. */
+/**
+ * Each accepted scheme of a proxy, and the scheme that it stands for. A SOCKS proxy always resolves the server's name.
+ */
 const SCHEMES: ReadonlyMap<string, string> = new Map([
   ['http:', 'http:'],
   ['https:', 'https:'],

@@ -1,8 +1,11 @@
-/** Asks a server for as much at once as it can give. */
+/**
+ * Adapts the size of requests to what a server can answer: halves it after a request was too large or too slow, and
+ * grows it again after successes.
+ */
 
 import { HttpError, ResponseBrokeOff, ResponseTooLarge, ServerSilent } from './http.ts';
 
-/** A size that worked this many times in a row is doubled, up to the first one. */
+/** The size is doubled after this many successes in a row, up to the largest size. */
 const GROW_AFTER = 4;
 const TIMEOUT = /timed out|timeout/i;
 

@@ -1,4 +1,9 @@
-/** The interface between a fetch and the systems that store telemetry. */
+/**
+ * The interface between a fetch and its source, a system that stores telemetry. A source's kind is its product, such as
+ * Loki, and its signal is logs, traces or metrics. A selector chooses records in the source's own language, and a scope
+ * is a part of the source, such as a namespace. A fetch gets pages from the source and stores them as a capture, a
+ * local folder of files with a manifest.
+ */
 
 import { UserError } from '#common/user-error';
 import type { CaptureEntry, Missing, TelemetrySignal } from '#formats/captures/entry';
@@ -75,7 +80,10 @@ export interface FetchedPage {
   entries: readonly CaptureEntry[];
   /** Continues right after this page, with nothing lost or doubled, also in another process and hours later. */
   cursor: FetchCursor;
-  /** Set if the source knows that nothing follows. Spares calling a fetch cut that ends exactly at a limit. */
+  /**
+   * Set if the source knows that nothing follows. Without it, a fetch that ends exactly at a limit would count as
+   * incomplete.
+   */
   isLast?: boolean;
   /** Gaps that continuing will not fill. */
   missing?: readonly Missing[];
@@ -98,7 +106,10 @@ export interface SourceContext {
   onRateLimit?: (pauseMs: number) => void;
   /** Registers a credential, which is then removed from every message. */
   addSecret(secret: string): void;
-  /** Registers, before the first page, what identifies the data: a server, a tenant, a cluster. A capture has one. */
+  /**
+   * Registers, before the first page, what identifies the data: a server, a tenant, a cluster. A continued fetch must
+   * register the same.
+   */
   identify(part: string): void;
 }
 
@@ -110,7 +121,10 @@ export interface LabelListing {
   total?: number | undefined;
 }
 
-/** What a source holds in a window. Give up to some hundred values of each label: near misses are sought among them. */
+/**
+ * What a source holds in a window. A source should give up to a few hundred values of each label, since corrections for
+ * a misspelled name are sought among them.
+ */
 export interface SourceDescription {
   /** The most useful first. */
   labels: readonly LabelListing[];
@@ -130,7 +144,7 @@ export interface SourceDescription {
 export class UnknownName extends UserError {}
 
 export interface SourceReader {
-  /** The kind through which it reads, once a request has chosen one. */
+  /** The kind through which the source reads, as Grafana does through Loki, once a request has chosen it. */
   readonly delegate?: SourceKind | undefined;
   /**
    * Reads a time window. Ends when all of it was yielded or reported as missing. The caller may stop early, so

@@ -1,4 +1,7 @@
-/** The sources that a user's environment and configuration files point to. Starts no program and sends no request. */
+/**
+ * Finds the sources (systems such as Loki or a Kubernetes cluster) that a user's environment and configuration files
+ * point to, so that they can be offered for configuration. Starts no program and sends no request.
+ */
 
 import { existsSync, readFileSync } from 'node:fs';
 import { delimiter, isAbsolute, join } from 'node:path';
@@ -11,7 +14,7 @@ export interface VisibleSource {
   kind: string;
   /** For `DSDEBUG_SOURCES`. It holds no credential. */
   definition: string;
-  /** What shows that it exists. */
+  /** What shows that the source exists, such as a variable's name. */
   origin: string;
   /** The names of the variables that are set for it. */
   variables: string[];
@@ -39,7 +42,7 @@ export function findVisibleSources(env: Environment): VisibleSource[] {
   const namesWith = (prefix: string): string[] =>
     Object.keys(env).filter((name) => name.startsWith(prefix) && env[name]);
   const found: VisibleSource[] = [];
-  // A host has its own PATH, so programs are named by their full path.
+  // An MCP host has its own PATH, so programs are named by their full path.
   const [kubectl, docker] = [findProgram('kubectl', env), findProgram('docker', env)];
   const context = kubectl && currentContext(env);
   if (context)

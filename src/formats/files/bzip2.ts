@@ -1,9 +1,11 @@
+/** Decompresses bzip2, which Node.js has no decoder for, in bounded memory. */
 import { setImmediate } from 'node:timers/promises';
 import bitIterator, { type BitReader } from 'unbzip2-stream/lib/bit_iterator.js';
 import bzip2 from 'unbzip2-stream/lib/bzip2.js';
 
 /** Larger than any compressed block. The decoder cannot wait for input within a block. */
 const LOOKAHEAD_BYTES = 2 * 1024 * 1024;
+/** A stream's header gives its block size in this many bytes. */
 const BLOCK_SIZE_UNIT = 100_000;
 const OUTPUT_BYTES = 256 * 1024;
 const STOPPED = new Error('stopped');

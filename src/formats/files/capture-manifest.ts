@@ -1,4 +1,8 @@
-/** The manifest of a capture: what was asked of a source, what came and what is missing. */
+/**
+ * The manifest of a capture: what was asked of a source, what came and what is missing. A capture is the folder that
+ * one fetch from a source, such as Loki, stores. A gap is a part of the data that the capture lacks. A reduced capture
+ * has counts and selected records in place of all records.
+ */
 
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -64,7 +68,7 @@ export function readManifest(folder: string, mayRead?: (realPath: string) => boo
   }
 }
 
-/** The listed gaps of a capture, the part that was not fetched first. */
+/** The listed gaps of a capture. If the fetch ended early, the rest of the window comes first. */
 export function listGaps({ cut, missing }: Manifest): Manifest['missing'] {
   return [...(cut ? [{ what: 'the rest of the time window', why: cut.why }] : []), ...missing];
 }

@@ -1,3 +1,7 @@
+/**
+ * Expands the files, folders and globs that a caller names into a list of regular files, within the allowed folders. A
+ * path may also lead into an archive. The error for a missing path suggests similar names.
+ */
 import { existsSync } from 'node:fs';
 import { readdir, realpath, stat } from 'node:fs/promises';
 import { homedir } from 'node:os';
@@ -85,6 +89,7 @@ function addCandidate(collected: Collected, candidate: Candidate, options: Colle
     else collected.isOverLimit = true;
     return;
   }
+  // Of two paths to one file, the path without a link is kept, and otherwise the first in sort order.
   const better = !known.link === !link ? path < known.path : !link;
   const named = known.named || candidate.named;
   const { parts: _, ...kept } = better ? candidate : known;

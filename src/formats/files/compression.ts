@@ -1,3 +1,4 @@
+/** Detects gzip, zstd, bzip2 and xz from a file's first bytes, and decompresses them as a stream. */
 import { pipeline, Readable } from 'node:stream';
 import { constants, createGunzip, createZstdDecompress, gunzipSync, zstdDecompressSync } from 'node:zlib';
 import { errorCode } from '#common/errors';
@@ -15,7 +16,7 @@ const XZ_MAGIC = Buffer.from('\xfd7zXZ\0', 'latin1');
 const BZIP2_START = /^BZh[1-9](?:1AY&SY|\x17rE8P\x90)/;
 const INFLATED_CHUNK_BYTES = 256 * 1024;
 const ZSTD_MAGIC = 0xfd2fb528;
-/** Of a zstd frame that is to be skipped, without its last four bits. */
+/** The magic number of a skippable zstd frame, without its last four bits, which vary. */
 const ZSTD_SKIPPABLE_MAGIC = 0x184d2a5;
 /** Four bytes of zstd can stand for 128 KiB, so the head of a file alone can decode to gigabytes. */
 const MAX_HEAD_BYTES = 2 ** 26;
@@ -77,7 +78,8 @@ async function* decompressWithZlib(compression: 'gzip' | 'zstd', chunks: Chunks)
     if (errorCode(error) !== 'ZSTD_error_frameParameter_windowTooLarge') throw error;
     throw new Error('it needs more than 128 MiB of memory; decompress it first');
   }
-  // The decoder ends quietly at such data. With `rejectGarbageAfterEnd` it would drop the last text before it.
+  // The decoder ends quietly at data that is not a frame. With `rejectGarbageAfterEnd` it would drop the last text
+  // before that data.
   if (compression === 'zstd' && decoder.bytesWritten < givenBytes)
     throw new Error('data that is not a zstd frame');
 }

@@ -1,3 +1,7 @@
+/**
+ * One interface for reading the bytes of a log, whether they are in a file, in an unpacked archive or in memory. It is
+ * also where a file's real path is checked against the allowed folders, each time that the file is opened.
+ */
 import {
   closeSync,
   constants,

@@ -16,13 +16,23 @@ const INFLATE = {
   finishFlush: constants.Z_SYNC_FLUSH,
   maxOutputLength: 32 * MIB,
 };
-/** A block with fixed codes and one literal. Its length is odd, so some of them end at any bit of a byte. */
+/**
+ * A block with fixed codes and one literal. Its length in bits is odd, so a series of fillers can end at any bit of a
+ * byte.
+ */
 const FILLER = { value: 0xffan, bits: 19 };
+/**
+ * From RFC 1951: the type of a block with its own codes, the largest valid HLIT and HDIST, and the longest code for a
+ * code length.
+ */
 const DYNAMIC_CODES = 2;
 const MAX_EXTRA_CODES = 29;
 const MAX_CODE_BITS = 7;
 
-/** The bytes of text for each compressed byte in a part. Too low, or 0, if a member ends in it or it cannot be decoded. */
+/**
+ * The bytes of text for each compressed byte in a part of a file. Too low, or 0, if a gzip member ends in the part or
+ * it cannot be decoded.
+ */
 export function deflateRatioAt(content: OpenContent, position: number, length: number): number {
   const from = Math.max(0, position - MAX_BLOCK_BYTES);
   const bytes = readPart(content, from, position - from + length);

@@ -1,4 +1,7 @@
-/** Text is UTF-8, or UTF-16 if a byte order mark says so. No other encoding is guessed. */
+/**
+ * Converts the bytes of a text file to UTF-8 with line feeds. Text is taken as UTF-8, or as UTF-16 if a byte order mark
+ * says so. No other encoding is guessed.
+ */
 
 const LF = 10;
 const CR = 13;

@@ -1,3 +1,7 @@
+/**
+ * Parses globs with minimatch, on POSIX and Windows. A glob is split into a base folder and a pattern, so that only
+ * that folder has to be walked.
+ */
 import { posix, win32 } from 'node:path';
 import { braceExpand, escape as escapeGlob, Minimatch } from 'minimatch';
 import { splitRoot, withoutLongPrefix } from './windows-path.ts';

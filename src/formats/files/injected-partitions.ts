@@ -1,4 +1,7 @@
-/** The partitions that fired in a recording, and their words. */
+/**
+ * Reads the network partitions that an experiment injected from the manifest of its recording, and describes them in
+ * words. A partition separates the services in a fault's `hit` from those in its `apart`.
+ */
 
 import type { Period } from '#common/interval';
 import type { FaultRecord, RecordingState } from './recording-manifest.ts';
@@ -13,7 +16,7 @@ export interface InjectedPartition extends Period {
   blocks(from: string, to: string): boolean;
 }
 
-/** One without a recorded end is taken to have lasted as planned. */
+/** The partitions that fired. A partition without a recorded end is taken to have lasted as long as planned. */
 export function partitionsOf({ faults = [] }: RecordingState): InjectedPartition[] {
   return faults.flatMap((fault): InjectedPartition | [] => {
     const { hit = [], apart, direction, fired_at = '', ended_at = '', ms = 0 } = fault;

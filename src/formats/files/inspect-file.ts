@@ -1,3 +1,7 @@
+/**
+ * Decides from a file's first bytes whether it is text, must be unpacked, or is skipped, and says why. A hole is a run
+ * of NUL bytes in a log, as left by rotation with `copytruncate`.
+ */
 import { isOtlpProtobuf } from '../otlp/framing.ts';
 import { decompressHead, detectCompression } from './compression.ts';
 import { type Located, type OpenContent, openContent, readPart } from './content.ts';

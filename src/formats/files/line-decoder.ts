@@ -1,12 +1,16 @@
+/**
+ * Decodes single lines of a log, and counts the lines that were damaged, for the file's warnings. A hole is a long run
+ * of NUL bytes, which a crash or a rotation with `copytruncate` leaves where data is missing.
+ */
 import { isAscii, isUtf8 } from 'node:buffer';
 import { CARRIAGE_RETURN } from '#common/chars';
 import { hasUtf16Line } from './encoding.ts';
 
-/** No more than this is read of a line beyond any limit. */
+/** The default limit of a line, and the most that is kept of any line that exceeds its limit. */
 const DEFAULT_MAX_LINE_BYTES = 64 * 1024;
 /** One line of JSON may hold a batch of records, or the entire response of a log store. */
 const MAX_JSON_LINE_BYTES = 64 * 1024 * 1024;
-/** A shorter run of NULs within a line may be a buffer that a program printed. */
+/** The shortest hole within a line. A shorter run of NULs may be a buffer that a program printed. */
 const HOLE = Buffer.alloc(256);
 /** A line is JSON if an object begins in its first bytes; a collector's prefix may precede it. */
 const JSON_START = /\{\s?"/;

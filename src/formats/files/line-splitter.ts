@@ -1,3 +1,7 @@
+/**
+ * Cuts chunks of bytes into lines in bounded memory, and carries an unfinished line over to the next chunk.
+ * `LineDecoder` turns each line into text.
+ */
 import { afterNuls, encodingOf, type KnownEncoding, LineDecoder } from './line-decoder.ts';
 
 const LINE_FEED = 10;

@@ -1,6 +1,8 @@
 /**
- * Paths that state who wrote a log, as captures have them: `namespace=shop/pod=web-1/app.log`, `service=cart/host=h1.log`.
- * The last pair names the node, and those before it tell namesakes apart.
+ * Writes and reads paths that state which node (a process, pod or machine) wrote a log, such as
+ * `namespace=shop/pod=web-1/app.log` or `service=cart/host=h1.log`. Logs fetched from a log store get such paths. The
+ * last `key=value` pair names the node. The pairs before it are qualifiers, which tell apart namesakes: nodes with the
+ * same name.
  */
 
 import { distinct } from '#common/collections';
@@ -40,8 +42,8 @@ interface NodeFile {
 }
 
 /**
- * The log `NODE.log#LOG` of each file that has such a path. A node has its short name unless a namesake differs from it:
- * `db-0.eu`, `cart@h1`.
+ * Maps each file that has such a path to the name of its log, `NODE.log#LOG`. A node has its short name, plus the
+ * qualifiers in which it differs from a namesake: `db-0.eu`, `cart@h1`.
  * @param files relative to `root`, with forward slashes
  */
 export function readNodePaths(files: readonly string[], root: string): Map<string, string> {

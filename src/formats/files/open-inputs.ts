@@ -1,3 +1,7 @@
+/**
+ * Turns the inputs of a call (files, archives, pipes and pasted text) into one list of readable texts. Archives are
+ * unpacked into the spool, a temporary file. Binary and unreadable files are skipped and noted.
+ */
 import { join } from 'node:path';
 import { errorReason, type GroupedWarnings } from '#common/errors';
 import { listAndCount } from '#common/shorten';
@@ -35,7 +39,7 @@ export interface InputOptions {
 
 type Input = Omit<TextFile, 'bytes' | 'modifiedMs'>;
 
-/** This many files are opened however late it is, so that there is something to read. */
+/** This many files are opened even after the deadline, so that there is something to read. */
 const MIN_OPENED = 64;
 const MEMBERS_SHOWN = 5;
 

@@ -1,11 +1,13 @@
-/** Names a process after the program that its command line is about. */
+/**
+ * Names a process after the program that its command line runs, skipping launchers such as `npm run` or `timeout 60`.
+ */
 
 import { win32 } from 'node:path';
 
-/** The name of a command line that tells none. */
+/** The name for a command line from which no program name can be read. */
 export const UNNAMED = 'output';
 
-/** Programs that run another, and the words with which they do. */
+/** Programs that run another program, and their subcommands for doing so, such as `exec` and `run`. */
 const LAUNCHERS = new Set(
   [
     'node deno bun tsx npm npx pnpm yarn ruby bundle java dotnet go cargo perl php uv poetry pipenv docker podman',

@@ -1,3 +1,7 @@
+/**
+ * Streams the bytes of a file to a callback (the sink), decompressed if necessary and within a deadline. Damage is
+ * returned as a message and not thrown, so that the readable part is still used.
+ */
 import { errorReason } from '#common/errors';
 import { takeTurns } from '#common/take-turns';
 import { type ChunkSink, type Compression, decompress, detectCompression } from './compression.ts';

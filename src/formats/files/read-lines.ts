@@ -1,3 +1,7 @@
+/**
+ * Reads a text file line by line, compressed or not. A hole is a long run of NUL bytes, which a crash or a rotation
+ * leaves where data is missing.
+ */
 import type { Located } from './content.ts';
 import { type LineReceiver, LineSplitter } from './line-splitter.ts';
 import { type ReadBytesOptions, readText } from './read-bytes.ts';

@@ -1,4 +1,11 @@
-/** The manifest of a recording: what ran, how it ended, and whether all of it was saved. */
+/**
+ * Defines and reads the manifest of a recording: what ran, how it ended, and whether all of it was saved. A recording
+ * is the folder in which dsdebug (the recorder) saves the output of a command and of the services started for it. A run
+ * is one execution of the command. A fault is a disturbance injected into a run, such as a hold, which delays a
+ * message. A fault fires at the message that matches its `on`, or at the source line `at`, and `until` names the
+ * message that ends it. A tap is a proxy through which the recorder sees messages, a preload reports operations from
+ * inside a program, and a search tries faults over many runs.
+ */
 
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -16,7 +23,7 @@ export const RUN_FILES = 'files';
 export const GIT_IGNORE = '.gitignore';
 /** In the folder of a search: the file from which it is resumed. */
 export const SEARCH_FILE = 'dsdebug-search.json';
-/** Above the longest command line. */
+/** The most bytes that are read of a manifest. This is more than the longest command line takes. */
 const MAX_MANIFEST_BYTES = 16 * 2 ** 20;
 
 /** How a process ended. */
@@ -81,9 +88,12 @@ const faultRecord = z.object({
   on: z.string(),
   /** The `at` that its user gave. In a manifest, `at` is the message at which it fired. */
   line: z.string().optional(),
-  /** The lines that have taken the place of its `at`, and of that in its `until`, since those had no such event. */
+  /**
+   * The source lines that replaced the fault's `at`, and the `at` in its `until`, because the given lines had no such
+   * event.
+   */
   moved: z.object({ at: z.string().optional(), until: z.string().optional() }).optional(),
-  /** Set for a hold that went on after its `until`, since a run had passed in which that ended it. */
+  /** Set for a hold that was kept past its `until`, because a run in which `until` ended the hold had passed. */
   whole: z.literal(true).optional(),
   /** Set for a hold of a search that also ends once nothing new has happened for this long. */
   quiet_ms: z.number().optional(),
@@ -112,7 +122,11 @@ const faultRecord = z.object({
   lead_up: z
     .object({ before: z.array(messageRecord), read: messageRecord, since: z.array(messageRecord) })
     .optional(),
-  /** If it did not fire: a test released it first, a fault of another action had its message, a search's other hold lasted, a partition's roles left one side empty, or a delay could have cost a file. */
+  /**
+   * Why the fault did not fire. `released`: a test released it first. `taken`: a fault with another action took its
+   * message. `overlapped`: another hold of the search was still active. `one side`: a partition's roles left one side
+   * empty. `unsafe`: a delay could have cost a file.
+   */
   missed: z.enum(['released', 'taken', 'overlapped', 'one side', 'unsafe']).optional(),
   /** If it did not fire: the service that had no process left that it could hit. */
   unreachable: z.string().optional(),
@@ -148,7 +162,7 @@ export type FailureRecord = z.infer<typeof failureRecord>;
 const crashRecord = z.object({ name: z.string(), ending: z.string() });
 export type CrashRecord = z.infer<typeof crashRecord>;
 
-/** Its `Ending` is that of the command. */
+/** The content of the manifest file. The inherited exit status and signal are those of the command. */
 export interface RecordingManifest extends Ending {
   format: 1;
   /** With secrets masked. Empty if only OTLP was received. */
@@ -231,7 +245,10 @@ export interface RecordingState {
   readonly folder: string;
   /** Why it may lack a part of the run, as a clause. */
   readonly gap?: string;
-  /** How its command ended, unless it succeeded. It follows an article. */
+  /**
+   * How its command ended, unless it succeeded. Worded to follow "the": `command recorded in run1 failed with exit
+   * status 1`.
+   */
   readonly failure?: string;
   /** When its services were taken for ready and the command was started. */
   readonly readyMs?: number;
@@ -393,8 +410,9 @@ function describe(file: Located, savedIn: (root: string) => Failures): Recording
 }
 
 /**
- * Gives a fault of an earlier build the `message` that its `at` tells. Its keys are unknown, and a message is taken for a write,
- * which is what a race usually holds. With `reply`, `at` is the answer, and only `on` is known of the request.
+ * Builds `message` from the text of `at`, for a fault whose manifest has only `at`. The message's keys are unknown, and
+ * it is taken for a write, since that is what a fault usually holds in a race. With `reply`, `at` is the answer, and
+ * only `on` is known of the request.
  */
 function withMessage(fault: FaultRecord): FaultRecord {
   const { at, on, reply, message } = fault;

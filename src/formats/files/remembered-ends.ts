@@ -1,3 +1,6 @@
+/**
+ * Caches the first and last bytes of a file on disk (its "ends"), which the detection of its format reads many times.
+ */
 import { statSync } from 'node:fs';
 import { type Content, fileVersion, type OpenContent, readPart } from './content.ts';
 
@@ -6,14 +9,17 @@ export const END_BYTES = 16_384;
 /** File times are coarse: a file that changed more recently could change again and keep its version. */
 const SETTLED_MS = 100;
 
-/** Both are the whole file if it is small. */
+/** For a small file, `head` and `tail` are both the whole file. */
 interface Ends extends Pick<OpenContent, 'size' | 'modifiedMs'> {
   version: string;
   head: Buffer;
   tail: Buffer;
 }
 
-/** The ends of a thousand files are safe from the garbage collector for as long as probing them takes. */
+/**
+ * The ends of about a thousand files are held strongly for `HELD_MS`, so that they are not collected while the files
+ * are probed.
+ */
 const MAX_HELD_BYTES = 1_024 * 2 * END_BYTES;
 const HELD_MS = 5_000;
 let held: { all: Ends[]; bytes: number } | undefined;

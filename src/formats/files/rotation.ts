@@ -1,3 +1,7 @@
+/**
+ * Tells from file names which files are rotated parts of one log, such as `app.log.2.gz` and `app.log`, and orders them
+ * oldest first. The log that the parts form is called their source.
+ */
 import { posix } from 'node:path';
 
 /** The position of a file among the rotated files of one log, derived from its name. */
@@ -32,6 +36,10 @@ const DOWNLOAD_NUMBER = / \(\d\)(?=\.[a-z]+$)/i;
 const COPIES = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 const KNOWN_EXTENSION = /\.(?:log|txt|out|err|json|jsonl|ndjson|csv|trace|audit|info|warn|error)$/i;
 
+/**
+ * The generations of a rank, oldest first: numbered or dated files, copies such as `.old`, and the file still being
+ * written.
+ */
 const PAST = 0;
 const OLDER_COPY = 1;
 const LIVE = 2;

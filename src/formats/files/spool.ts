@@ -1,3 +1,7 @@
+/**
+ * The spool: a temporary file, limited in size, that holds piped and unpacked input so that it can be read like any
+ * other file.
+ */
 import { close, ftruncateSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { errorReason } from '#common/errors';

@@ -1,3 +1,7 @@
+/**
+ * Input that is not a file on disk: pasted text, standard input and other pipes. Each has a path that stands for it. A
+ * pipe can be read only once, so it is copied to the spool, a temporary file.
+ */
 import { createHash } from 'node:crypto';
 import { createReadStream, fstatSync } from 'node:fs';
 import { LRUCache } from 'lru-cache';

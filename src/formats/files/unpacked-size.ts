@@ -16,7 +16,10 @@ const SAMPLES = 64;
 const [SAMPLE_TEXT_BYTES, MAX_SAMPLE_BYTES] = [MIB, 128 * 1024];
 /** An estimate is lowered by this many standard errors, and then to this share, for what all samples may have missed. */
 const [STANDARD_ERRORS, TRUSTED_SHARE] = [4, 0.97];
-/** Its multiples place each sample differently in its part of the file, so that no period in the data matches them. */
+/**
+ * Multiples of this number place each sample differently in its part of the file, so that no period in the data matches
+ * the samples.
+ */
 const IRRATIONAL = Math.SQRT2;
 const XZ_FOOTER_BYTES = 12;
 const MAX_XZ_INDEX_BYTES = MIB;
@@ -34,6 +37,7 @@ export async function leastUnpackedBytes(file: Located, limitBytes: number): Pro
     if (compression === 'xz') return xzBytes(content);
     if (compression !== 'gzip' || content.size * MAX_GZIP_RATIO < limitBytes) return 0;
     const headRatio = decompressHead(compression, head).length / head.length;
+    // Sampling is skipped if the file would reach the limit only by compressing four times better than its head does.
     if (content.size * headRatio < limitBytes / 4) return 0;
     return await gzipBytes(content, Math.min(MAX_SAMPLE_BYTES, Math.ceil(SAMPLE_TEXT_BYTES / headRatio)));
   } catch {

@@ -1,3 +1,7 @@
+/**
+ * Lists the files under a folder, optionally by a glob, without leaving the allowed folders or looping through symbolic
+ * links.
+ */
 import type { Dirent } from 'node:fs';
 import { opendir, realpath, stat } from 'node:fs/promises';
 import { join, posix } from 'node:path';

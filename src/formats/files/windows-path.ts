@@ -1,4 +1,7 @@
-/** The forms in which Windows begins a path. */
+/**
+ * Handles the prefixes and roots of Windows paths (drives, shares and `\\?\`), so that globs do not take them for
+ * wildcards.
+ */
 
 const LONG_SHARE = /^[\\/]{2}[?.][\\/]UNC[\\/]/i;
 const LONG_DRIVE = /^[\\/]{2}[?.][\\/](?=[a-z]:[\\/])/i;

@@ -1,6 +1,8 @@
 /**
  * The model of all state that is read: objects in the shape of the Kubernetes API. A Docker container has the shape of
- * a pod and the kind `Container`, and a systemd unit has the kind `Unit`.
+ * a pod and the kind `Container`, and a systemd unit has the kind `Unit`. State is what tools such as kubectl, docker
+ * and systemctl print about a system. The readers of this folder add it to a `Snapshot`, in which the analysis looks
+ * for broken objects.
  */
 
 import { z } from 'zod';
@@ -239,12 +241,15 @@ export interface ObjectEvent {
 
 export type Moment = { readonly timeMs: number } | { readonly agoMs: number } | undefined;
 
-/** States that all objects of a kind were printed: those of one namespace, or of the namespaces that they name. */
+/**
+ * Says that a file lists all objects of a kind in a namespace, so that an object that is absent from it can be taken
+ * not to exist.
+ */
 export interface ObjectListing {
   readonly kind: string;
   readonly namespace: string | undefined;
   readonly file: string;
-  /** Its command is known, and had no selector. */
+  /** Set if the command that printed the listing is known, and had no selector. */
   readonly isUnfiltered?: boolean;
 }
 
@@ -277,7 +282,7 @@ export function timeOf(written: string | undefined): number | undefined {
   return Number.isNaN(ms) ? undefined : ms;
 }
 
-/** Ages round to months and years too. */
+/** The units of an age, which include months and years. */
 const AGE_UNITS = new Map([...MS_PER_PERIOD, ['mo', 30 * 86_400e3], ['y', 365 * 86_400e3]]);
 const AGE_PART = /(?<!\d)(\d{1,6}|an?) ?(ms|mo|[smhdwy])/g;
 

@@ -1,4 +1,8 @@
-/** Reads the output of `kubectl describe` back into the shape of the API. It omits some fields, such as port names. */
+/**
+ * Reads the output of `kubectl describe` back into the shape of the Kubernetes API. The text is parsed into a tree by
+ * its indentation, and a field that only one kind of object has identifies the kind. The output omits some fields, such
+ * as port names.
+ */
 
 import {
   type ApiShape,
@@ -142,7 +146,8 @@ export function readDescriptions(excerpt: Excerpt, hints: Hints, into: Snapshot)
       },
     };
     into.objects.push({ kind, metadata, ...fields, form: 'describe', excerpts: [part] });
-    // People describe the objects that they suspect, so only several pods are taken for all there are.
+    // People describe only the objects that they suspect. So descriptions count as a complete listing only if they are
+    // of several pods.
     if (kind === 'Pod' && parts.length > 1 && !hints.isPartial) into.listings.push({ kind, namespace, file });
     const eventsLine = top.at('Events').line;
     for (const [i, raw] of eventsLine === 0 ? [] : part.lines.slice(eventsLine - part.line).entries()) {

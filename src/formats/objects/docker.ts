@@ -1,4 +1,7 @@
-/** Reads Docker's containers as pods: from `docker inspect`, and from `docker ps` and `docker compose ps`. */
+/**
+ * Reads Docker's containers from `docker inspect`, `docker ps` and `docker compose ps`. They get the shape of
+ * Kubernetes pods, so that the same checks apply to both.
+ */
 
 import { asNumber, asString, elementsOf, isObject, type JsonObject, membersOf } from '#common/json';
 import {

@@ -1,4 +1,8 @@
-/** Reads objects from JSON and YAML: one object, a list, a bare array, or several documents. */
+/**
+ * Reads Kubernetes and Docker objects from JSON and YAML: one object, a list, a bare array, or several documents. An
+ * excerpt is consecutive lines of a file, which each object keeps so that it can be quoted. A list is split into its
+ * items and its envelope, the rest of the document.
+ */
 
 import { CORE_SCHEMA, load, mergeTag } from 'js-yaml';
 import { asString, elementsOf, isObject, type JsonObject, membersOf, parseJson } from '#common/json';
@@ -99,7 +103,10 @@ function parseYaml(text: string): unknown {
 }
 
 const WITH_MERGE_KEYS = CORE_SCHEMA.withTags(mergeTag);
-/** A few aliases can expand to a tree of any size. */
+/**
+ * A few aliases can expand to a tree of any size. A document with more values than this for each character counts as
+ * damaged.
+ */
 const MAX_VALUES_PER_CHAR = 10;
 
 /** The number of values in a tree with its aliases expanded. Infinite if it contains itself. */

@@ -1,4 +1,6 @@
-/** The kinds of Kubernetes objects that are known by name. */
+/**
+ * Recognizes the kinds of Kubernetes objects, such as `Pod`, from the words that commands and file names use for them.
+ */
 
 /** Each kind with its short names in kubectl and in support bundles. */
 const SHORT_NAMES: Readonly<Record<string, readonly string[]>> = {

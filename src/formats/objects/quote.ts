@@ -1,7 +1,11 @@
+/**
+ * Finds the line to cite as evidence for a finding about an object, among the lines from which the object was read (its
+ * excerpts).
+ */
 import { distinct } from '#common/collections';
 import type { ApiObject, ObjectPlace } from './api-object.ts';
 
-/** A longer line is a whole document. Only the words that were found are quoted of it. */
+/** A longer line is probably a whole document, so only the words that were found in it are quoted. */
 const MAX_LINE_CHARS = 1_000;
 
 /**
@@ -17,7 +21,7 @@ export function quote(
   );
   for (const words of spellings) {
     for (const { file, line, lines } of excerpts) {
-      // This annotation repeats the whole object on one line.
+      // Skips the last-applied-configuration annotation, which repeats the whole object on one line.
       const at = lines.findIndex(
         (text) => text.includes(words) && (lines.length === 1 || !text.includes('"apiVersion":"')),
       );

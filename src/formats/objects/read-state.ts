@@ -1,4 +1,7 @@
-/** Reads the objects, events and listings in a file of state. */
+/**
+ * Reads a file of state, which is saved output of kubectl, docker or systemctl. It splits the file into sections, one
+ * for each command, and gives each to the reader for its syntax, which adds objects and events to a snapshot.
+ */
 
 import type { Located } from '../files/content.ts';
 import { type LinesReport, type ReadLinesOptions, readLines } from '../files/read-lines.ts';

@@ -1,4 +1,8 @@
-/** Recognizes a file of state, and splits it into the output of each command and the logs between them. */
+/**
+ * Recognizes a file of state, which is saved or pasted output of kubectl, docker or systemctl. Splits it into sections,
+ * each the output of one command, and the log lines between them. Hints are what a command or the file's name says
+ * about a section, such as its kind of object.
+ */
 
 import type { Excerpt, Hints } from './api-object.ts';
 import { kindNamed, kindOfPath } from './kinds.ts';
@@ -29,7 +33,10 @@ const YAML_START =
   /^(?:- (?:&[\w-]{1,60} )?)?(?:(?:api(?:V|_v)ersion|kind|metadata): {0,8}(?:["'&]?[\w./-]{1,100}["']?)?|items:)(?:[ \t]{1,80}(?:#.{0,1000})?)?$/;
 const YAML_LINE = /^(?:[\s#]|$|- |---|[a-z]\w{0,60}:(?: |$))/;
 const DESCRIBE_LINE = /^(?:\s|$|Name: )/;
-/** An event's message may go on at the margin for this many lines, before the next event shows that it was no log. */
+/**
+ * An event's message may continue on unindented lines, which look like a log. Up to this many such lines are held back:
+ * they belong to the message if another event follows, and are a log otherwise.
+ */
 const MAX_MESSAGE_LINES = 200;
 
 const API_JSON = /^\[?\s{0,40}\{\s{0,40}"(?:api(?:V|_v)ersion|kind|items|metadata)" ?:/;

@@ -1,4 +1,7 @@
-/** Reads the tables of `kubectl get`, `kubectl events`, `docker ps` and `docker compose ps`. */
+/**
+ * Reads the tables of `kubectl get`, `kubectl events`, `docker ps` and `docker compose ps` into events, and into
+ * objects in the shape of the Kubernetes API. A table's columns identify its kind of object.
+ */
 
 import {
   type ApiShape,
@@ -46,7 +49,7 @@ export function readTable(excerpt: Excerpt, hints: Hints, into: Snapshot): void 
   const [header = ''] = lines;
   const bare = POD_ROW.exec(header);
   if (bare !== null) {
-    // Such rows were often chosen with grep.
+    // Rows without a header were often chosen with grep, so they do not count as a complete listing.
     const added = `${bare[1] ? 'NAMESPACE  ' : ''}NAME  READY  STATUS  RESTARTS  AGE  IP  NODE`;
     readTable({ file, line: line - 1, lines: [added, ...lines] }, { ...hints, isPartial: true }, into);
     return;

@@ -1,4 +1,7 @@
-/** Reads the output of `systemctl status`. */
+/**
+ * Reads the output of `systemctl status` into the shape of a Kubernetes object, so that failed units are found like
+ * failed pods.
+ */
 
 import { type ApiObject, type Excerpt, parseAge, timeOf } from './api-object.ts';
 import { JOURNAL_LINE, UNIT_START } from './layouts.ts';

@@ -1,3 +1,5 @@
+/** Formats the numbers on the axes and in the tooltips of the metrics charts. */
+
 const COMPACT = new Intl.NumberFormat('en-US', { notation: 'compact', maximumSignificantDigits: 6 });
 
 /** A number that is short enough for an axis: `0.25`, `1500`, `2.5M`, `3G`, `1e-7`. */

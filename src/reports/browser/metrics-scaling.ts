@@ -1,4 +1,7 @@
-/** A cost against the size of the system, with the two models that fit best. */
+/**
+ * Draws the scaling chart of the metrics report: a measured cost, such as latency, against the size of the system, with
+ * the two models that fit best.
+ */
 
 import { dot, line, plot, ruleX } from '@observablehq/plot';
 import type { ScalingChart } from '../metrics-charts.ts';

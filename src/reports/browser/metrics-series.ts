@@ -1,4 +1,8 @@
-/** One series against its baseline, its thresholds and its peers. */
+/**
+ * Draws one metric series in the metrics report, against its baseline (its normal level, or the same series in a
+ * healthy run), its thresholds and its peers (the same metric on other nodes). A trace here is a stretch of a series,
+ * not a distributed trace.
+ */
 
 import { dot, line, type Markish, plot, pointerX, rect, ruleX, ruleY, text, tip } from '@observablehq/plot';
 import type { AxisRange, SeriesChart, Trace } from '../metrics-charts.ts';
@@ -64,7 +68,10 @@ export function drawSeries(target: HTMLElement, chart: SeriesChart, width: numbe
   target.prepend(element('div', { class: 'tools' }, button));
 }
 
-/** The axis starts at zero, unless that would flatten the series. */
+/**
+ * The range of the y axis. It starts at zero, unless the lowest value is at least 85% of the highest, which would
+ * flatten the series.
+ */
 function domainOf(values: readonly number[]): AxisRange {
   const [low, high] = [Math.min(...values), Math.max(...values)];
   if (values.every((value) => value === 0)) return [0, 1];
@@ -166,6 +173,8 @@ function eventMarks(
 
 /** A 24-hour time as precise as the range needs, above the date where that changes. */
 function dateTicks([first, last]: AxisRange): (time: Date, index: number) => string {
+  // Where the ISO time is cut: after the milliseconds for a range under 15 s, the seconds under 15 min, and else the
+  // minutes.
   const end = last - first < 15_000 ? 23 : last - first < 900_000 ? 19 : 16;
   let lastDay = '';
   return (time, index) => {

@@ -1,4 +1,7 @@
-/** What every page does in the browser: it draws its charts, opens details in a dialog, and unfolds for printing. */
+/**
+ * What every HTML report does in the browser: it draws its charts, opens details (hidden sections that links point to)
+ * in a dialog, and unfolds folded sections for printing.
+ */
 
 /** Draws a chart into an empty element, again whenever its width changes. `data` is that of the document's chart. */
 export type DrawChart<Data> = (target: HTMLElement, data: Data, width: number) => void;

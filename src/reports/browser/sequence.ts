@@ -1,4 +1,8 @@
-/** Runs side by side as sequence diagrams. The scales count processes and steps. */
+/**
+ * Draws the runs of an experiment side by side as sequence diagrams, with the injected faults in red. The x scale
+ * counts processes, and the y scale counts steps. A partition is drawn as bands over the processes on its two sides,
+ * `hit` and `apart`.
+ */
 
 import { arrow, dot, plot, rect, ruleX, text } from '@observablehq/plot';
 import { truncateText } from '#common/shorten';
@@ -9,9 +13,9 @@ const ROW_HEIGHT = 36;
 const CHAR_WIDTH = 6.1;
 const MARGIN = { left: 72, right: 12 };
 const GAP = 24;
-/** On a narrower page the runs stand below each other. */
+/** If each run would get less than this width, the runs are drawn below each other. */
 const MIN_RUN_WIDTH = 480;
-/** So do runs with a partition, if each process would get less than this. */
+/** Runs with a partition are also drawn below each other if each process would get less than this width. */
 const MIN_COLUMN_WIDTH = 130;
 /** Lifelines keep this share of a column from the edges. */
 const INSET = 0.25;
@@ -138,7 +142,9 @@ function drawRun(steps: readonly SequenceStep[], processes: readonly string[], w
   });
 }
 
-/** The value that a reply brings is often at its end. */
+/**
+ * Shortens a label. A label with a reply (`request = value`) is cut in the middle, since the value is often at its end.
+ */
 function shortened(text: string, chars: number): string {
   if (text.length <= chars || !text.includes(' = ')) return truncateText(text, chars);
   const end = Math.floor(chars / 2);

@@ -1,4 +1,7 @@
-/** Who calls whom, from left to right. */
+/**
+ * Draws the service map of a report: which service calls which, from left to right. `map-layout.ts` has already placed
+ * the services.
+ */
 
 import { arrow, dot, plot, text } from '@observablehq/plot';
 import { truncateText } from '#common/shorten';

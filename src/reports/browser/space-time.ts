@@ -1,4 +1,7 @@
-/** Events in causal order, one column for each host. The scales count hosts and events. */
+/**
+ * Draws a space-time diagram: events in causal order, one column for each host, with arrows for messages. The x scale
+ * counts hosts, and the y scale counts events.
+ */
 
 import { arrow, dot, type PlotOptions, plot, ruleX, text } from '@observablehq/plot';
 import { truncateText } from '#common/shorten';

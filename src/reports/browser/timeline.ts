@@ -1,4 +1,8 @@
-/** The timeline of an incident: findings as spans, then one lane for each node. The y scale is in pixels. */
+/**
+ * Draws the timeline of the incident report. Findings are bars at the top, called spans here. Below them each node (a
+ * process, pod or machine) has a lane with its state, its rate of log lines, and marks for changes in its log. A view
+ * is one of the periods that the reader can choose. The y scale is in pixels.
+ */
 
 import { axisX, dot, gridX, type Markish, plot, rect, ruleY, text } from '@observablehq/plot';
 import { truncateText } from '#common/shorten';
@@ -41,7 +45,10 @@ const LANE = { mark: 10, strip: 18, state: 40, leader: 48, end: 52, height: 56 }
 const CHAR_WIDTH = 7;
 const MAX_NAME_CHARS = 28;
 const MARGIN_RIGHT = 30;
-/** Marks that are closer are moved apart, up to this many; the others would hide them. */
+/**
+ * Marks snap to slots of this many pixels. A mark takes the first free one of `MAX_CLUSTER` slots from its time on, or
+ * is left out.
+ */
 const MARK_WIDTH = 10;
 const MAX_CLUSTER = 3;
 
@@ -345,6 +352,8 @@ function clock(timeMs: number): string {
 /** A 24-hour time as precise as the view needs, under the date where that changes. */
 function tickFormat({ startMs, endMs }: Period): (time: Date, index: number) => string {
   const lengthMs = endMs - startMs;
+  // Where the ISO time is cut: after the milliseconds for a view under 15 s, the seconds under 15 min, and else the
+  // minutes.
   const end = lengthMs < 15_000 ? 23 : lengthMs < 900_000 ? 19 : 16;
   let lastDay = '';
   return (time, index) => {

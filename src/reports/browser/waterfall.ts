@@ -1,4 +1,7 @@
-/** The spans of a trace on a time axis, one row each. The y scale counts rows. */
+/**
+ * Draws a trace as a waterfall: its spans on a time axis, one row each. The critical path is the parts of spans that
+ * decide the trace's duration. The y scale counts rows.
+ */
 
 import { axisX, gridX, type Markish, type PlotOptions, plot, rect, text } from '@observablehq/plot';
 import { truncateText } from '#common/shorten';
@@ -40,6 +43,7 @@ export function drawWaterfall(target: HTMLElement, chart: WaterfallChart, fullWi
   }));
   const width = fullWidth - SCROLLBAR_WIDTH;
   const longest = Math.max(...chart.rows.map((row) => nameOf(row).length));
+  // The names take at most 42% of the width, which leaves most of it to the bars.
   const marginLeft = Math.round(Math.min(width * 0.42, 16 + longest * CHAR_WIDTH));
   const colors = serviceColors(chart.rows);
   const { box, show } = scrollingBox();

@@ -1,4 +1,7 @@
-/** Zooms and pans a time axis by wheel, drag and keys. */
+/**
+ * Zooms and pans the time axis of a trace's waterfall by wheel, drag and keys. The view is the visible range of time,
+ * and a share is a position in it, from 0 to 1.
+ */
 
 import type { MicrosRange } from '../trace-charts.ts';
 import { element } from './page.ts';

@@ -1,4 +1,6 @@
-/** Deeper objects stay whole. */
+/** Flattens the nested JSON of a log record into fields with dotted names, since collectors write either form. */
+
+/** Objects that are nested deeper than this stay whole. */
 const MAX_DEPTH = 8;
 
 /** The members of a JSON object by dotted path, so that `{ log: { level } }` and `{ 'log.level' }` look alike. */

@@ -1,4 +1,7 @@
-/** Loki, Tempo and Prometheus behind Grafana, each read by its own client. */
+/**
+ * The source for Loki, Tempo and Prometheus behind Grafana. A call's `scope` names one of Grafana's data sources, and
+ * the ordinary client of that product then reads it through Grafana's API.
+ */
 
 import * as z from 'zod';
 import { soleItem } from '#common/collections';
@@ -27,7 +30,7 @@ import { tempoSource } from './tempo.ts';
 
 /** Amazon's and Azure's Prometheus. Their plugins sign the requests, which the proxy leaves out. */
 const MANAGED = ['grafana-amazonprometheus-datasource', 'grafana-azureprometheus-datasource'];
-/** By the `type` of a data source. */
+/** The client for each `type` of data source. */
 const CLIENTS: ReadonlyMap<string, SourceKind> = new Map([
   ['loki', lokiSource],
   ['tempo', tempoSource],

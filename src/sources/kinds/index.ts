@@ -1,3 +1,4 @@
+/** The registry of the products that a source can read from. A product's name here is the KIND in `NAME=KIND:URL`. */
 import type { SourceKind } from '../source.ts';
 
 /** The kinds of source by name. Each is loaded when it is used. */

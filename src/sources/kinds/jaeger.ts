@@ -1,4 +1,7 @@
-/** Traces from Jaeger's query service, through `api/v3` or the older API of its UI. */
+/**
+ * Fetches traces from Jaeger's query service, through `api/v3` or the older API of its UI. `trace-search.ts` divides
+ * the time window into searches.
+ */
 
 import * as z from 'zod';
 import { distinct } from '#common/collections';
@@ -21,7 +24,7 @@ import {
 import { type FetchedSpan, formatUs, spansOfJaeger, spansOfOtlp, toHex } from './span-lines.ts';
 import { type LoadedSpans, pageOfTrace, parseLimit, searchWindow, type TraceHits } from './trace-search.ts';
 
-/** Some storage backends index milliseconds. */
+/** The shortest time that a search can tell apart, since some storage backends index only milliseconds. */
 const UNIT_US = 1000;
 const DESCRIBED_SERVICES = 10;
 /** How far before a window the newest trace is sought. */
@@ -82,7 +85,7 @@ class Jaeger implements SourceReader {
 
   async *fetch(request: FetchRequest): AsyncGenerator<FetchedPage> {
     const { services, filters } = parseSelector(request.selector);
-    // Many releases ignore tags in `api/v3`. Those that have no other API do not.
+    // Many releases ignore tags in `api/v3`, so the old API is tried first. Releases without the old API do apply them.
     const known = await this.#connect(filters.tags ? ['/api', '/api/v3'] : undefined);
     const { traceId } = request;
     if (traceId) {
@@ -187,7 +190,10 @@ class Jaeger implements SourceReader {
   }
 }
 
-/** The warning is an attribute of one span, or in the old API among its `warnings`. */
+/**
+ * Reports a trace that Jaeger cut short. Its warning is an attribute of one span, or in the old API among a span's
+ * `warnings`.
+ */
 function findCut(id: string, spans: readonly FetchedSpan[]): Missing[] {
   for (const { record } of spans) {
     const marked = objectsIn(record.attributes ?? record.tags).find(({ key }) => key === '@jaeger@warnings');

@@ -1,4 +1,9 @@
-/** Turns a record of any log store into a line of its writer's file. */
+/**
+ * Turns a record of any log store into a line of the file of its writer, the pod, container or service that logged it.
+ * Each such file is one node in the analysis. Collectors name the same label in many ways, so names are mapped to
+ * roles, such as `pod` or `host`, which decide the file's path. Bookkeeping fields, which say only how a line was
+ * collected, are dropped.
+ */
 
 import type { CaptureEntry } from '#formats/captures/entry';
 import { logEntry } from '#formats/captures/log-entry';
@@ -59,7 +64,10 @@ const BOOKKEEPING = new RegExp(
     '(?:k8s|kubernetes)_(?:(?:deployment|replicaset|statefulset|daemonset)_(?:name|uid)|(?:(?:pod|node|namespace)_)?labels(?!.{0,60}(?:version|zone|region)$))',
   ].join('|')})(?:_|$)`,
 );
-/** The same, but only among labels: a record's own `container_id` or `agent_name` says what it is about. */
+/**
+ * Names that are bookkeeping only among labels: a record's own `container_id` or `agent_name` says what the record is
+ * about.
+ */
 const INVENTORY =
   /^(?:(?:elastic_)?agent|beat|ecs|data_stream|fileset|input|docker|os|log_(?:file|flags|offset)|event_(?:agent_id_status|created|dataset|ingested|module|timezone)|host_(?:id|ip|mac|os|architecture|containerized|cpu)|process_command|container_(?:id|runtime|labels))(?:_|$)/;
 /** The objects in which collectors describe the writer. */
@@ -67,7 +75,7 @@ const WRITER =
   /^(?:resource|kubernetes|k8s|orchestrator|cloud|host|container|docker|service|(?:elastic_)?agent|beat|ecs|data_stream|fileset|log\.file)\.|^(?:input\.type|log\.flags|event\.(?:agent_id_status|created|dataset|ingested|module|timezone))$/;
 /** Folders that hold the logs of any program. */
 const COMMON_FOLDER = /^(?:var|logs?|opt|srv|usr|local|home|[^a-z]*)$/i;
-/** OpenTelemetry has four severity numbers for each. */
+/** The levels in the order of OpenTelemetry's severity numbers, of which each level has four. */
 const SEVERITIES = ['trace', 'debug', 'info', 'warn', 'error', 'fatal'];
 const MAX_CACHED_NAMES = 10_000;
 
@@ -112,8 +120,9 @@ export function byUsefulness(a: string, b: string): number {
 }
 
 /**
- * Divides the fields of a flat document. Short names such as `host` describe the writer only if no collector did.
- * @param isLabel which other fields are known to describe it
+ * Divides the fields of a flat document into labels, which describe the writer, and attributes. Short names such as
+ * `host` are labels only if no collector has described the writer.
+ * @param isLabel which other fields are known to describe the writer
  */
 export function splitFields(
   fields: ReadonlyMap<string, unknown>,
@@ -155,6 +164,7 @@ export function recordEntry({ timeNs, text, level, node, labels, attributes = []
     for (const [name, value] of pairs) {
       const { role, rank, isStandard, isBookkeeping, isInventory } = meaningOf(name);
       if (value === '' || value === null || value === undefined || isBookkeeping) continue;
+      // OpenTelemetry's trace flags 0 and 1 say only whether the trace was sampled.
       if ((isInventory && areLabels) || (name === 'flags' && Number(value) <= 1)) continue;
       if (name === 'stream' && (value === 'stdout' || value === 'stderr')) continue;
       const mayFill = role !== undefined && typeof value !== 'object' && (areLabels || isStandard);

@@ -1,15 +1,24 @@
-/** What a Prometheus holds in a window, and which of its metrics to fetch first. */
+/**
+ * Describes the metrics and labels that a Prometheus holds in a time window, and suggests which metrics to fetch first.
+ */
 
 import { distinct } from '#common/collections';
 import { elementsOf, type JsonObject, membersOf, objectsIn } from '#common/json';
 import { type HttpClient, ignoreRefusal } from '../http.ts';
 import type { SourceDescription, SourceQuery } from '../source.ts';
 
+/**
+ * The most labels and values to list, metrics to suggest from each of `GROUPS`, and samples that the suggested fetch
+ * should have.
+ */
 const LIMITS = { labels: 10, values: 5000, namesOfGroup: 8, samples: 500_000 };
 const FIRST_LABELS = ['__name__', 'job', 'namespace', 'cluster', 'service', 'pod', 'instance'];
 /** Availability, errors, traffic and latency, saturation, and the rest. */
 const GROUPS = [/^up$/, /err|fail|restart/, /request|duration|latency/, /memory|cpu|queue|lag|conn/, /^/];
-/** Of the monitoring itself or of a runtime, or with many series that add little. */
+/**
+ * Metrics that are not suggested: those of the monitoring itself or of a runtime, and those with many series that add
+ * little.
+ */
 const SKIPPED = /^(?:go|prometheus|promhttp|scrape|net_conntrack)_|_(?:bucket|created|info)$|[^\w:.]/;
 const USUAL_SCRAPE_MS = 15_000;
 /** The newest sample is sought this far back, in steps of the time for which a sample stays current. */
@@ -39,7 +48,8 @@ export async function describeMetrics(
   const choice = `The next step fetches ${chosen.length} of ${names.length} metrics, chosen by name and size.`;
   return {
     labels: labels.filter((listing) => listing.values.length > 0),
-    // Metrics that are pushed go on without `up`.
+    // Pushed metrics have no `up`. So if the window has metrics, an older last `up` is not reported as the newest
+    // sample.
     newestMs: newestMs >= (names.length > 0 ? asked.sinceMs : 0) ? newestMs : undefined,
     selector: chosen.length > 0 ? selectorOf(chosen) : undefined,
     warnings: [

@@ -1,4 +1,8 @@
-/** Metrics from Prometheus and servers with its query API, written in its text format with timestamps. */
+/**
+ * Fetches metrics from Prometheus and servers with its query API, and writes them in its text format with timestamps.
+ * The time window is read in parts, each sized from the samples of the part before. A series selector gives raw
+ * samples, and any other expression is evaluated at regular steps.
+ */
 
 import * as z from 'zod';
 import { UserError } from '#common/user-error';
@@ -21,6 +25,7 @@ import { describeMetrics } from './prometheus-names.ts';
 
 /** The first part is short, because nothing is known yet about the number of series. */
 const FIRST_PART_MS = 60_000;
+/** A part is sized to hold about `PAGE_SAMPLES`, but is at most this many times as long as the part before. */
 const MAX_GROWTH = 8;
 const PAGE_SAMPLES = 40_000;
 /** Prometheus refuses more than 11,000 points a series. */
@@ -191,7 +196,10 @@ class Prometheus implements SourceReader {
     return { text: selector, stepMs: this.#stepMs ?? Math.min(fittingMs, untilMs - sinceMs), name, types };
   }
 
-  /** Known only for targets that are scraped now, and not on every server. Without it, names tell the counters. */
+  /**
+   * The type of each metric family. Servers know it only for targets that are scraped now, if at all. Without a type, a
+   * name that ends in `_total` is a counter.
+   */
   async #types(): Promise<Map<string, string>> {
     const json = await this.#http.json({ path: '/api/v1/metadata' }).catch((error: unknown) => {
       if (error instanceof HttpError || error instanceof ResponseTooLarge) return;

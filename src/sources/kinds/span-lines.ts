@@ -1,4 +1,7 @@
-/** Spans as a capture stores them: one a line, in Jaeger's or OTLP's layout, each with its process inline. */
+/**
+ * Converts the spans that Jaeger and Tempo send to the lines of a capture (the folder that a fetch stores): one span a
+ * line, in Jaeger's or OTLP's layout, each with its process inline.
+ */
 
 import { type JsonObject, membersOf, objectsIn } from '#common/json';
 import type { CaptureEntry } from '#formats/captures/entry';
@@ -61,7 +64,10 @@ function hasFailed({ status, tags }: JsonObject): boolean {
   return isError || objectsIn(tags).some(({ key, value }) => FAILURE.test(`${key}=${value}`));
 }
 
-/** In the order of time, in the file of each service. A time, a level and a message let `query_logs` search them too. */
+/**
+ * The lines of some spans, in time order, for the file of each service. Each gets a time, a level and a message, so
+ * that `query_logs` can search it too.
+ */
 export function spanEntries(spans: readonly FetchedSpan[]): CaptureEntry[] {
   return spans
     .toSorted((a, b) => a.startUs - b.startUs)

@@ -34,7 +34,7 @@ const AROUND_US = 3600 * SECOND_US;
 const SLACK_S = 2;
 const DESCRIBED = { tags: 10, values: 300 };
 const FIRST_TAGS = ['resource.service.name', 'name', 'status'];
-/** Tells where a span ran or how it ended. */
+/** Tags that tell where a span ran or how it ended. They are described before the others. */
 const TELLING_TAG = /namespace|cluster|environment|pod\.name|route|status_code/;
 
 const hitSchema = z.object({

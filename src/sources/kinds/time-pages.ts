@@ -1,4 +1,7 @@
-/** Pages through a store that has no cursor, by cutting between timestamps. */
+/**
+ * Pages through a log store that has no cursor of its own, such as Loki. Each request starts at the timestamp where the
+ * last one stopped, so that no record is lost or repeated.
+ */
 
 import * as z from 'zod';
 import type { CaptureEntry } from '#formats/captures/entry';
@@ -8,7 +11,9 @@ import { SliceSize } from '../slices.ts';
 import type { FetchedPage, FetchRequest } from '../source.ts';
 
 const MIN_RANGE_MS = 1000;
-/** A request covers this many times the span of the full one before it, so that the server does not sort all the rest. */
+/**
+ * After a full batch, the next request covers this many times its span, so that the server does not sort all the rest.
+ */
 const HORIZON_FACTOR = 8;
 
 /** The next timestamp, and how many of its records were written. */

@@ -12,11 +12,11 @@ import { SliceSize } from '../slices.ts';
 import type { FetchCursor, FetchedPage, FetchRequest } from '../source.ts';
 import { type FetchedSpan, formatUs, spanEntries } from './span-lines.ts';
 
-/** A part that cannot be divided gets a higher limit instead. */
+/** A part that is too short to divide is searched with this many times the limit. */
 const BURST_FACTOR = 10;
 const PAGE_SPANS = 4000;
 const CONCURRENT_LOADS = 8;
-/** A trace is remembered this long after its end, for backends that round or adjust times. */
+/** The id of a written trace is remembered this long after the trace's end, for backends that round or adjust times. */
 const MARGIN_US = 1_000_000;
 const MAX_CURSOR_TRACES = 10_000;
 const TOO_LONG = /deadline exceeded|timeout|timed out|range specified by start and end exceeds/i;
@@ -60,7 +60,8 @@ export async function* searchWindow(store: TraceStore, request: FetchRequest): A
     const endOf = (sizeUs: number): number =>
       fromUs + sizeUs >= untilUs ? untilUs : fromUs + sizeUs - ((fromUs + sizeUs) % unitUs);
     const part = await slices.run((sizeUs) => searchPart(store, fromUs, endOf(sizeUs)), partUs);
-    // Aims at searches that are half full.
+    // Aims at searches that are half full, growing at most fourfold. A part that reached the limit is tried again at a
+    // quarter.
     const factor = part.hits ? Math.min(0.5 / part.fill, 4) : 1 / 4;
     partUs = Math.max(Math.ceil((part.toUs - fromUs) * factor), unitUs);
     if (part.hits === undefined) continue;
@@ -95,8 +96,9 @@ export async function* searchWindow(store: TraceStore, request: FetchRequest): A
 }
 
 /**
- * Has no `hits` if the part must be divided; the search that is to blame then moves to the front.
- * `fill` is the size of the largest answer, as a share of the limit.
+ * Runs all searches for one part of the window. The result has no `hits` if a search reached the limit and the part
+ * must be divided; that search then moves to the front. `fill` is the size of the largest answer, as a share of the
+ * limit.
  */
 async function searchPart(
   { limit: usual, unitUs, searches }: TraceStore,

@@ -1,4 +1,4 @@
-/** Logs from VictoriaLogs, through LogsQL. */
+/** Fetches and describes logs from VictoriaLogs, through its query language LogsQL. */
 
 import * as z from 'zod';
 import { parseJson } from '#common/json';
@@ -14,7 +14,7 @@ import { pageByTime, type TimedBatch } from './time-pages.ts';
 
 const PAGE_ROWS = 5000;
 const MAX_FIELDS = 15;
-/** Beyond this many, the server sends any values, without counts. */
+/** If a field has more values than this limit, the server sends arbitrary ones, without counts. */
 const MAX_VALUES = 1000;
 const LOOKBACK_MS = 7 * 86_400_000;
 const TOO_LONG = /couldn't be executed in|deadline exceeded|requires more than|too big time range/;

@@ -1,3 +1,7 @@
+/**
+ * What all unpackers of archives share: the limits that stop a decompression bomb, and the writer that collects the
+ * members, the files in an archive. Members are stored in the spool, a temporary file.
+ */
 import { MIB } from '#common/quantity';
 import type { Content } from '../content.ts';
 import { configuredLimitBytes, LIMIT_VARIABLE, type Spool, SpoolError } from '../spool.ts';
@@ -26,7 +30,7 @@ const ANY_RATIO_BYTES = 64 * MIB;
 const MAX_RATIO = 1000;
 const MAX_MEMBERS = 100_000;
 const MAX_NAME_CHARS = 1024;
-/** Zip's earliest date, 1980, and tar's, 1970, stand for "unknown". */
+/** The earliest dates of zip (1980) and tar (1970) stand for "unknown". Such a member gets the archive's date. */
 const EARLIEST_REAL_MS = Date.UTC(1981, 0);
 
 /** The limits for one archive together with the archives inside it. */

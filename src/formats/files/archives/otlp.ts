@@ -1,3 +1,7 @@
+/**
+ * Converts a file of OTLP protobuf to OTLP JSON lines, as if it were a compressed file, so that later readers need only
+ * JSON. An export is one OTLP request, and has a part for each resource (the process that sent the data).
+ */
 import { MIB } from '#common/quantity';
 import { HEADER_BYTES, nextPart } from '../../otlp/framing.ts';
 import { decodeExport, detectSignal } from '../../otlp/protobuf.ts';
@@ -8,7 +12,7 @@ import type { MemberWriter, UnpackLimits } from './members.ts';
 /** One resource is held in memory, and becomes one line. */
 const MAX_RESOURCE_BYTES = 32 * MIB;
 
-/** Converts a file of OTLP protobuf to OTLP JSON, one line for each resource of an export. */
+/** Writes one line for each resource of each export, and reports damage to the writer. */
 export async function unpackOtlp(file: Located, writer: MemberWriter, limits: UnpackLimits): Promise<void> {
   let held: Buffer[] = [];
   let heldBytes = 0;

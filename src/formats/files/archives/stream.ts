@@ -1,3 +1,7 @@
+/**
+ * Unpacks tar archives and single compressed files, which can only be read from front to back. The first decompressed
+ * bytes decide which of the two a file is.
+ */
 import { type EntryData, type ParseEvent, Parser } from 'tar/core';
 import { errorMessage } from '#common/errors';
 import type { Located } from '../content.ts';

@@ -1,3 +1,7 @@
+/**
+ * Unpacks an archive, and the archives inside it, into the spool, a temporary file. The files that come out are called
+ * members.
+ */
 import { posix } from 'node:path';
 import type { Located } from '../content.ts';
 import { type Inspection, inspectFile } from '../inspect-file.ts';
@@ -29,7 +33,7 @@ interface Unpacking extends Unpacked {
   isLate: boolean;
 }
 
-/** A zip of tar files that hold `.xz` logs has three levels. */
+/** The deepest nesting that is unpacked. For example, a zip of tar files that hold `.xz` logs has three levels. */
 const MAX_DEPTH = 4;
 
 /** Archives that were unpacked before, by `Inspection.version`, for as long as an analysis keeps their spool alive. */

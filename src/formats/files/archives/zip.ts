@@ -1,3 +1,7 @@
+/**
+ * Unpacks zip archives with yauzl, within the limits on size and time, and verifies the checksum of each member (a file
+ * in the archive).
+ */
 import { Readable } from 'node:stream';
 import { crc32 } from 'node:zlib';
 import yauzl, { type Entry, type ZipFile } from 'yauzl';

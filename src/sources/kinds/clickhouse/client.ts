@@ -33,7 +33,7 @@ const HELPFUL_SETTINGS: ReadonlyMap<string, string> = new Map([
 
 /** Too many rows or bytes read or returned, too slow, or out of memory. */
 const SERVER_LIMIT = /Code: (?:15[89]|160|241|307|396)\b/;
-/** A window is counted in at most this many parts. */
+/** `inParts` divides a window into at most this many parts. */
 const MAX_PARTS = 1024;
 
 type Pace = Pick<HttpRequest, 'isSlow' | 'mayShrink'>;
@@ -72,7 +72,7 @@ function escapeText(text: string): string {
 
 /** Queries have no `FORMAT` clause. Select 64-bit integers with `toString`: servers differ in how they send them. */
 export class ClickHouseClient {
-  /** The configured one. */
+  /** The configured database, if any. */
   readonly database: string | undefined;
   readonly signal: AbortSignal;
   readonly #http: HttpClient;

@@ -1,10 +1,14 @@
-/** The columns of a table as SQL: by name, as the fields of a record, and as the identity of its writer. */
+/**
+ * Builds SQL for the columns of a ClickHouse log table: a column by its name, the fields of a record, and the identity
+ * of the record's writer (the process, pod or container that logged it). A label is a field that describes the writer,
+ * and its role is what it names, such as the pod or the host.
+ */
 
 import { z } from 'zod';
 import { byUsefulness, namesOf, roleOf } from '../log-record.ts';
 import { identifier, literal } from './client.ts';
 
-/** Maps that describe the writer, by folded name. */
+/** The names of Map columns that describe the writer, after `foldName`. */
 const LABEL_MAP = /^(?:resource(?:attributes|sstring)?|labels)$/;
 const PLACE = ['cluster', 'env', 'namespace'] as const;
 const WRITER = [...PLACE, 'service', 'pod', 'container', 'host', 'instance'] as const;
@@ -138,7 +142,10 @@ function lookUp(
   return isJson || type.endsWith('String))') ? [found] : [];
 }
 
-/** A String that differs where the files of `recordEntry` do. @param node its SQL, if the user has said where it is */
+/**
+ * SQL for a String that differs between two rows if `recordEntry` would put them into different files.
+ * @param node the SQL for the node's name, if the user has said which column holds it
+ */
 export function writerOf(
   columns: readonly TableColumn[],
   fields: readonly RecordColumn[],

@@ -17,11 +17,18 @@ import { type ClickHouseClient, isServerLimit, number } from './client.ts';
 import { listTables, openTable } from './scopes.ts';
 import { type LogTable, rowsOf } from './table.ts';
 
-/** The sample is drawn from the first rows that the server reads. Services often lead the key, so they are counted further. */
+/**
+ * Labels are counted in `SAMPLE_ROWS` random rows among the first `SCANNED_ROWS` that the server reads. Tables are
+ * often sorted by service, so those rows may show only one. Services are therefore counted in `SERVICE_ROWS` rows.
+ */
 const SAMPLE_ROWS = 1_000;
 const SCANNED_ROWS = 100_000;
 const SERVICE_ROWS = 20_000_000;
 const MAX_VALUES = 300;
+/**
+ * A label with distinct values in more than this share of a full sample is an id, and only `ID_VALUES` values are
+ * shown.
+ */
 const ID_SHARE = 0.9;
 const ID_VALUES = 2;
 const HOUR_MS = 3_600_000;
@@ -100,13 +107,16 @@ async function sampleLabels(
   return { labels, isWhole: rows.length < SAMPLE_ROWS };
 }
 
-/** Of a label that differs in nearly every record, a few values show enough. */
+/** Keeps only a few values of a label that differs in nearly every record. */
 function shortenIds({ name, values }: LabelListing): LabelListing {
   const isId = values.length > SAMPLE_ROWS * ID_SHARE;
   return { name, values: isId ? values.slice(0, ID_VALUES) : values, total: values.length };
 }
 
-/** Looks back further only while it finds nothing, so that it reads little. Undefined if the server's limits forbid it. */
+/**
+ * The time of the newest record. Longer periods are searched only while nothing is found, so that the server reads
+ * little. Undefined if there is no record or the server's limits forbid the search.
+ */
 async function findNewest(
   client: ClickHouseClient,
   table: LogTable,

@@ -1,9 +1,15 @@
-/** Chooses, from the counts of a step, the records that are worth fetching. Times are offsets from the step's start. */
+/**
+ * Chooses which log records to fetch when a time window is too large to fetch whole (see `reduce.ts`). It works on the
+ * counts of one step, which is a part of that window, divided into time buckets of equal length. A node is the writer
+ * of a log. A template is a message without its variable words, and a series is the records of one template on one
+ * node. A gap is an interval in which a node wrote nothing, and a silence is an unusually long gap. All times are
+ * offsets from the step's start.
+ */
 
 import { highestFirst, increment, sumBy } from '#common/counting';
 import { median } from '#common/statistics/quantile';
 
-/** Records by time bucket. */
+/** The counts of some records, in total and by time bucket. */
 export interface BucketCounts {
   records: number;
   /** The size of their text. */
@@ -59,27 +65,38 @@ export interface RowBudget {
   rowOverhead: number;
 }
 
-/** Shares of the budget. What one use leaves goes to the windows. */
+/** The shares of the byte budget for fetching quiet nodes and rare series in full. The rest goes to the windows. */
 const QUIET_NODES_SHARE = 0.2;
 const RARE_SHARE = 0.25;
-/** The ends of usual gaps come on top of the budget. */
+/** The records at the ends of gaps that are not silences may take this share in addition to the budget. */
 const GAPS_SHARE = 0.5;
 /** One node may take this share for a window, so that a flood leaves room for its neighbors. */
 const MAX_WINDOW_SHARE = 0.3;
 /** A window includes normal operation to compare with. */
 const BEFORE_MS = 120_000;
 const AFTER_MS = 60_000;
-/** These keep the query short. */
+/** The most cues, and the most windows of all nodes together. Both limits keep the query short. */
 const MAX_CUES = 32;
 const MAX_NODE_WINDOWS = 3_000;
+/**
+ * A node with a lower score is dropped from a cue. An ordinary template that changes in more than five buckets gives
+ * each less than this.
+ */
 const MIN_CUE_SCORE = 0.2;
 /** A warning, an error or a silence counts as much as this many new templates. */
 const PROBLEM_WEIGHT = 4;
+/**
+ * A count is unusual if it is this many times above or below the median, and `UNUSUAL_DEVIATIONS` standard deviations
+ * (of a Poisson count) away from it. A silence is at least this many times the median of the node's longest gaps.
+ */
 const UNUSUAL_FACTOR = 3;
 const UNUSUAL_DEVIATIONS = 4;
 const MIN_SILENCE_MS = 2_000;
 
-/** A bucket in which something changed, with the score of each node. */
+/**
+ * A cue is a bucket in which something changed, and around which a window may be fetched. `nodes` has each node's
+ * score.
+ */
 interface Cue {
   bucket: number;
   score: number;
@@ -109,7 +126,10 @@ export function chooseRecords(counts: StepHistograms, budget: RowBudget): Record
   return { rare, windows: [...(quiet.size > 0 ? [whole] : []), ...windows.list()], gaps };
 }
 
-/** The gaps whose ends are fetched: every silence, and more as `bytes` allow. The usual gaps, which the analysis compares them with, go to nodes with a silence first. */
+/**
+ * The gaps whose first and last records are fetched: every silence, and other gaps as `bytes` allow. The analysis
+ * compares a silence with the node's other gaps, so nodes with silences get theirs first.
+ */
 function chooseGaps(
   nodes: readonly NodeCounts[],
   sizeOf: (node: NodeCounts) => number,
@@ -118,6 +138,7 @@ function chooseGaps(
   const gaps = new Map(nodes.map((node): [NodeCounts, NodeCounts['gaps']] => [node, silencesOf(node)]));
   let left = bytes;
   for (const [node] of [...gaps].sort(([, a], [, b]) => b.length - a.length)) {
+    // Each gap costs two records of the node's average size.
     left -= (2 * node.gaps.length * sizeOf(node)) / node.records;
     if (left >= 0) gaps.set(node, node.gaps);
   }
@@ -200,6 +221,7 @@ function findCues({ nodes, series, bucketMs, buckets }: StepHistograms): Cue[] {
     add(template.node, changedBuckets(template, bucketMs), template.isProblem ? PROBLEM_WEIGHT : 1);
   for (const node of nodes) {
     const edges = silenceEdges(node, buckets * bucketMs, bucketMs).map((ms) => Math.floor(ms / bucketMs));
+    // A silence has two edges, which share the weight.
     add(node, edges, 2 * PROBLEM_WEIGHT);
   }
   for (const cue of cues.values()) {
@@ -219,6 +241,7 @@ function findCues({ nodes, series, bucketMs, buckets }: StepHistograms): Cue[] {
 function changedBuckets({ node, counts }: TemplateCounts, bucketMs: number): number[] {
   const [first, last] = [Math.floor(node.firstMs / bucketMs), Math.floor(node.lastMs / bucketMs)];
   const all = Array.from({ length: last - first + 1 }, (_, i) => counts.get(first + i) ?? 0);
+  // A template that is absent from most buckets has the median 0.
   const usual = counts.size * 2 < all.length ? 0 : median(all);
   const states = all.map((count, i) => {
     if (usual === 0) return Math.sign(count);

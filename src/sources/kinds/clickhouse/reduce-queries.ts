@@ -1,6 +1,9 @@
 /**
- * The queries of one step of a reduction. None reads the table in a subquery without grouping it there, so the shards of
- * a Distributed table do the work. They use only functions that ClickHouse 18.16 has.
+ * The SQL queries for one step (a part of the time window) of a reduction, which counts the log records in ClickHouse
+ * and fetches only chosen ones; see `reduce.ts`. A node is the writer of a log, a series is the records of one template
+ * on one node, and a gap is an interval in which a node wrote nothing. No query reads the table in a subquery without
+ * grouping it there, so the shards of a Distributed table do the work. The queries use only functions that ClickHouse
+ * 18.16 has.
  */
 
 import { z } from 'zod';
@@ -17,23 +20,29 @@ import type {
 import { orderRows, SelectedRow, selectRows } from './rows.ts';
 import { type LogTable, rowsOf } from './table.ts';
 
-/** A template is a text without the words that have a digit. It is cut after masking, where lengths no longer vary. */
+/**
+ * A template is a text in which each word with a digit is replaced by `0`. The first `TEXT_BYTES` of the text are
+ * masked, and the result is cut to `TEMPLATE_BYTES`. Cutting after masking keeps a longer number from moving the end.
+ */
 export const WORD_WITH_DIGIT = '[0-9A-Za-z_.-]*[0-9][0-9A-Za-z_.-]*';
 const TEXT_BYTES = 1_000;
 const TEMPLATE_BYTES = 300;
 /** The class of an HTTP status stays in the template, so that failed requests are counted apart. */
 const STATUS_CLASS = '(?:tatus(?:_?[cC]ode)?"?[=: ]+"?|HTTP/[0-9.]+" )([45])[0-9][0-9]';
-/** So does the number of digits of a duration, which makes a tenfold slowdown a change of template. */
+/** The number of digits of a duration stays in the template too, so a tenfold slowdown is a change of template. */
 const DURATION = '(?:uration|atency|lapsed|took)[A-Za-z_]*"?[=: ]+"?([0-9]+)';
 /** The fields that say how something ended are part of the template. Short values are codes, and keep their digits. */
 const OUTCOME = 'err|exception|fail|reason|cause|stack|status|outcome|result|event.?name';
 const MAX_CODE_BYTES = 8;
 const PROBLEM_LEVEL = '(?i)\\b(?:warn|warning|err|error|severe|crit|critical|fatal|panic|[WEF][0-9]{4})\\b';
 
-/** An analysis tells this many nodes apart. */
+/** The most nodes that an analysis tells apart. */
 export const MAX_NODES = 2_000;
 const MAX_SERIES_PER_NODE = 2_000;
-/** A series with at most this many records is rare. */
+/**
+ * A series with at most this many records is rare, and may be fetched in full. `MAX_RARE_PROBLEMS` applies to warnings
+ * and errors.
+ */
 const MAX_RARE_RECORDS = 50;
 const MAX_RARE_PROBLEMS = 500;
 const MAX_BUCKETS = 512;
@@ -44,9 +53,11 @@ const MAX_SLOT_GROUPS = 2_000_000;
 /** The analysis compares a silence with the next longest gaps. */
 const GAPS_PER_NODE = 12;
 const SAMPLE_ONE_IN = 64;
-/** A query may have 256 KiB by default. */
+/** The most hashes that one query lists, since a query may have only 256 KiB by default. */
 const MAX_LISTED = 9_000;
-/** Of identical records, and of those of a template that share the time at the end of a gap, this many are fetched. */
+/**
+ * The most rows fetched of identical records, or of the records of one series in the millisecond at the end of a gap.
+ */
 const ROWS_PER_EDGE = 4;
 const PACE = { isSlow: true, mayShrink: true };
 
@@ -57,6 +68,10 @@ export interface CountLimits {
   cells: number;
 }
 
+/**
+ * Column names are short because each row repeats them: `_h` hash, `_r` records, `_b` bytes, `_a` and `_z` the first
+ * and last time, `_c` the buckets and their counts.
+ */
 const histogram = {
   _h: number,
   _r: number,
@@ -65,7 +80,9 @@ const histogram = {
   _z: number,
   _c: z.tuple([z.array(number), z.array(number)]),
 };
+/** `_n` is the node's name, and `_g` the length and start of each gap. */
 const NodeRow = z.object({ ...histogram, _n: z.string(), _g: z.array(z.tuple([number, number])) });
+/** `_o` is the node's hash, `_p` is 1 for a problem, and `_e` and `_i` are the `ends` and `all` of `TemplateCounts`. */
 const SeriesRow = z.object({
   ...histogram,
   _o: number,
@@ -117,7 +134,10 @@ export class StepQueries {
     return { nodes, series, bucketMs, buckets, hasMoreNodes: all.length > nodes.length };
   }
 
-  /** A sample shows how many series are frequent enough to fill their buckets. */
+  /**
+   * Chooses the widths of slots and buckets. A sample estimates the nodes, and the series frequent enough to fill their
+   * buckets.
+   */
   async #chooseWidths({ cells }: CountLimits): Promise<{ slotMs: number; bucketMs: number }> {
     const [sample] = await this.#client.all(
       `SELECT uniq(${this.#nodeHash}) AS _ds_nodes, uniq(${this.#seriesHash}) AS _ds_series ${this.#source} AND rand() % ${SAMPLE_ONE_IN} = 0`,

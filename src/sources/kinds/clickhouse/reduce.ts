@@ -1,7 +1,9 @@
 /**
- * Reduces a window that is too large to fetch. It is cut into steps. For each, ClickHouse counts the records by node,
- * template and time bucket, and sends only chosen ones. A step's rows and counts are one page, so they are stored
- * together, and a cut fetch continues with the next step.
+ * Reduces a time window of logs that is too large to fetch. The window is cut into steps of about equal size. For each
+ * step, ClickHouse counts the records by node (their writer), template (the message without its variable words) and
+ * time bucket, and sends only chosen records. A series is the records of one template on one node, and a cell is one
+ * bucket of one series. A step's rows and counts are one page, so they are stored together, and an interrupted fetch
+ * continues with the next step.
  */
 
 import { createHash } from 'node:crypto';
@@ -36,9 +38,15 @@ export const REDUCE_OPTIONS = Object.keys(DEFAULT_MB);
 const ROWS_SHARE = 0.015;
 const MIN_ROWS_BYTES = MIB / 4;
 const MAX_ROWS_BYTES = 16 * MIB;
-/** First and last records come on top of that. Beyond this, no more rows are read. */
+/**
+ * The first and last record of each series are fetched in addition to that share. This is the hard limit for all rows
+ * of a page.
+ */
 const MAX_PAGE_CHARS = 24 * MIB;
-/** The bytes of rows for each series and each bucket that may be counted. */
+/**
+ * A step may count one series for every `BYTES_PER_SERIES` of its budget for rows, and one cell for every
+ * `BYTES_PER_CELL`.
+ */
 const BYTES_PER_SERIES = 800;
 const BYTES_PER_CELL = 80;
 const MIN_SERIES = 2_000;
@@ -46,16 +54,20 @@ const MIN_CELLS = 20_000;
 /** The names, quotes, time and hash of a row in JSON. */
 const ROW_SYNTAX_BYTES = 80;
 const SAMPLE_ROWS = 10_000;
+/** The window's records are counted in this many slots, to place the bounds of the steps. */
 const TIME_SLOTS = 4096;
 const MIN_STEP_MS = 1_000;
-/** If a call ends within its first step, the next call tries this share of it. */
+/** If a call ends within its first step, the next call tries this share of that step. */
 const RETRY_SHARE = 1 / 4;
 
 const ReductionPlan = z.object({
   /** The starts of the steps that are left, and the end of the last. */
   bounds: z.array(z.number()),
   steps: z.number(),
-  /** How much of the first of them is done, and the most to reduce at once. Both matter only if steps were too much. */
+  /**
+   * How much of the first remaining step is done, and the longest time to reduce at once. Both matter only if a step
+   * was too large.
+   */
   doneMs: z.number().default(0),
   maxMs: z.number().optional(),
   /** What a row takes in the answer to a query besides its text. */
@@ -81,7 +93,10 @@ export function reduceSizes(options: SourceConfig['options']): ReduceSizes {
   return { reduce_above_mb: read('reduce_above_mb'), reduce_step_mb: read('reduce_step_mb') };
 }
 
-/** Undefined if the window is small enough to fetch, or if a fetch of all rows is continued. */
+/**
+ * Divides the window into steps. Undefined if the window is small enough to fetch, or if a fetch of all rows is
+ * continued.
+ */
 export async function planReduction(
   client: ClickHouseClient,
   table: LogTable,

@@ -19,13 +19,15 @@ import type { LogTable } from './table.ts';
 
 const SLICE_ROWS = 200_000;
 const MIN_SLICE_ROWS = 16;
+/** A window's rows are counted in about this many time buckets, from which the slices are built. */
 const BUCKETS = 4096n;
 const PAGE_ROWS = 10_000;
 const PAGE_CHARS = 2 * 2 ** 20;
 
 /**
- * After the first `skip` rows of the timestamp `timeNs`. Rows are sorted by all that is selected, so only identical rows
- * can change places. `last` is a hash of the last of them, which shows if the table has changed there.
+ * A position in the table: after the first `skip` rows of the timestamp `timeNs`. Rows are sorted by all selected
+ * columns, so only identical rows can change places. `last` is a hash of the last row that was read, which shows
+ * whether the table has changed there.
  */
 const RowPosition = z.object({
   timeNs: z.string().regex(/^-?\d+$/),
@@ -93,6 +95,7 @@ export async function* fetchRows(
       // Only the rows of one timestamp exceed a slice. They are read in several queries.
       const most = slice.rows > size.size ? size.size : Number.MAX_SAFE_INTEGER;
       for (let end = received; received === end;) {
+        // Two extra rows: the one that is read again, and one that shows whether more follow.
         const limit = Math.min(maxRecords - pager.rows + 2, most);
         end += limit;
         askedRows = Math.min(limit, slice.rows);
@@ -228,7 +231,10 @@ async function planSlices(
   return slices;
 }
 
-/** Keeps the offset from passing rows of a later timestamp if rows were removed. */
+/**
+ * The number of rows with one timestamp. It keeps the offset from passing rows of a later timestamp if rows were
+ * removed.
+ */
 async function countAt(client: ClickHouseClient, source: RowSource, timeNs: bigint): Promise<number> {
   const sql = `SELECT toString(count()) AS _ds_rows ${source(timeNs, timeNs + 1n)}`;
   const [row] = await client.all(sql, Bucket.pick({ _ds_rows: true }));

@@ -1,4 +1,7 @@
-/** The tables that a call may choose. */
+/**
+ * Finds the ClickHouse tables of logs and spans that a call may choose with its argument `scope`, and opens the chosen
+ * one.
+ */
 
 import { z } from 'zod';
 import { listAndCount } from '#common/shorten';

@@ -1,4 +1,7 @@
-/** One fetch of spans and logs. The spans come first, because their examples decide which log lines come along. */
+/**
+ * Fetches the spans and the logs of a ClickHouse source in one pass. A window that is too large is reduced to example
+ * traces and chosen log records. The spans come first, because the log lines of the example traces are fetched too.
+ */
 
 import { z } from 'zod';
 import { UserError } from '#common/user-error';
@@ -21,7 +24,7 @@ interface SignalTables {
 const TRACE_MARGIN_MS = 600_000;
 const ALL_TIME = { sinceMs: 0, untilMs: 2 ** 32 * 1000 };
 
-/** What a cursor holds besides the position in the current table. One without it is within the logs. */
+/** What a cursor holds besides the position in the current table. A cursor without a stage points into the logs. */
 const Stage = z.object({
   isInLogs: z.boolean(),
   plan: SpanPlan.optional(),
@@ -29,7 +32,10 @@ const Stage = z.object({
   logRows: z.number(),
 });
 
-/** The table that the call or the source names, which may hold either. Else the log table and the span table beside it. */
+/**
+ * Opens the table that the call or the source names, which may hold logs or spans. Otherwise opens the log table and
+ * the span table beside it.
+ */
 export async function openTables(
   client: ClickHouseClient,
   options: SourceConfig['options'],
@@ -75,6 +81,7 @@ export async function* fetchSignals(
     const maxRecords = lastRow - stage.spanRows - stage.logRows;
     return { ...window, selector, maxRecords, ...(position && { cursor: position }) };
   };
+  // Spans and logs each count as half of the progress.
   const share = spans && logs ? 0.5 : 1;
   const joined = ({ reduction, progress = 0, ...page }: FetchedPage, before: number): FetchedPage => ({
     ...page,

@@ -1,6 +1,10 @@
 /**
- * Counts the spans of a large window in the engine, and draws example traces. No query groups by trace, so the
- * shards of a Distributed table do the work, in little memory.
+ * Counts the spans of a large time window in ClickHouse, and draws example traces to fetch in place of all. A span's
+ * kind is its operation (service and name), span kind, outcome and band of duration, and whether it is a root. Kinds
+ * that are too many to count apart share a coarser pool. A stratum is the spans of one kind or pool in one period, and
+ * one trace is drawn from each. A phase is a period in which a kind has a steady rate, and a contrast pairs a phase
+ * with other spans to compare it with; see `span-strata.ts`. No query groups by trace, so the shards of a Distributed
+ * table do the work, in little memory.
  */
 
 import { isDeepStrictEqual } from 'node:util';
@@ -19,10 +23,18 @@ const BUCKETS = 240;
 const FIRST_BAND_NS = 4_000_000;
 const MAX_KINDS = 2_000;
 const MAX_KINDS_PER_OPERATION = 60;
-/** Among `spans` on each side of a contrast, `values` are sought that `share` of one has, `factor` times as often. */
+/**
+ * The search for attribute values that set a phase apart. It samples about `spans` spans on each side of a contrast,
+ * and keeps at most `values` values. A value must occur in at least `least` and `share` of the phase's sampled spans,
+ * and at `factor` times its rate on the other side.
+ */
 const SEARCH = { spans: 5_000, values: 2, share: 0.2, least: 5, factor: 2 };
 /** In choosing the kinds to count apart, a failed span counts as much as this many others. */
 const PROBLEM_WEIGHT = 20;
+/**
+ * A kind is uneven in time if its spans lie too close together (`score`, about the negative logarithm of that chance),
+ * or their mean time is `deviations` standard errors from the window's middle. Uneven kinds are counted apart first.
+ */
 const UNEVEN = { score: 8, deviations: 3.5 };
 const ID_IN_NAME = '\\b(?:[0-9]+|[0-9a-f-]{8,})\\b';
 
@@ -30,9 +42,15 @@ const ID_IN_NAME = '\\b(?:[0-9]+|[0-9a-f-]{8,})\\b';
 export const Examples = z.object({
   /** Services, each with an attribute value whose spans are counted apart. */
   segments: z.array(z.tuple([z.number(), z.string(), z.string()])),
-  /** Kind or pool, count, first and last time. Pool 0 holds the spans of all that are not listed. */
+  /**
+   * Each stratum's kind or pool, count, and first and last time. Pool 0 holds the spans of all pools that are not
+   * listed.
+   */
   strata: z.array(z.tuple([z.number(), z.number(), z.number(), z.number()])),
-  /** The pools of good spans. Their kinds showed no change, and a few examples must not suggest one. */
+  /**
+   * The pools of spans without errors, and pool 0. Their kinds showed no change, so their examples stand for the whole
+   * window and do not suggest one.
+   */
   timeless: z.array(z.number()),
   /** Hashes of trace ids: those drawn at random, and those in which something occurs first or last. */
   drawn: z.array(z.number()),
@@ -93,6 +111,7 @@ export async function drawExamples(
   // Whether the spans of a kind lie too close together, or too far to one side, for chance.
   const isUneven = `((count() - 1) * log(${lengthMs} / (max(${ms}) - min(${ms}) + 1)) > ${UNEVEN.score}
     OR abs(avg(${ms}) / ${lengthMs} - 0.5) * sqrt(12 * count()) > ${UNEVEN.deviations})`;
+  // At most half as many kinds as traces, since each kind needs at least one trace.
   const maxKinds = Math.min(MAX_KINDS, Math.ceil(traces / 2));
   const countKinds = async (
     kind: string,
@@ -118,7 +137,8 @@ export async function drawExamples(
   const plain = kindOf(table, []);
   let phases = await countKinds(plain);
   const segments: Examples['segments'] = [];
-  // A value that only the spans of a contrast have tells how they ended, or else needs no count of its own.
+  // The query skips values that only the phase's spans have (`_g > 0`): such a value tells how they ended, or needs no
+  // count of its own.
   for (const { phase, others, isOverTime } of table.hasMaps ? contrastsOf(phases) : []) {
     const within = `${bucket} >= ${phase.from} AND ${bucket} < ${phase.to}`;
     const [ofKind, pairs] = [`${plain} = ${phase.kind.hash}`, 'Array(Tuple(String, String))'];
@@ -159,6 +179,7 @@ export async function drawExamples(
   const starts = divide([...phases, ...pooled], traces).map(({ kind: { hash }, at }) =>
     Math.ceil((hashes.indexOf(hash) + 1 + at / BUCKETS) * lengthMs),
   );
+  // About 5% of the traces go to the unlisted pools. Onsets and releases are each limited to twice that number.
   const few = Math.ceil(traces / 20);
   starts.unshift(...Array.from({ length: few }, (_, i) => Math.floor((i * lengthMs) / few)));
   const strata = await ask(

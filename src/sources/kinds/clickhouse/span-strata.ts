@@ -1,4 +1,8 @@
-/** Divides each kind of span into periods, so that one example from each tells what happened. Times are buckets. */
+/**
+ * Divides each kind of span (see `KindCounts`) into periods, called strata. One example trace is drawn from each
+ * stratum, so periods in which something changed get more strata. An operation is a service and a span name. Times are
+ * numbers of time buckets.
+ */
 
 import { distinct } from '#common/collections';
 import { sumBy } from '#common/counting';
@@ -23,16 +27,20 @@ export interface RatePhase {
   rise: number;
 }
 
-/** A smaller step in a rate needs no phase of its own. */
+/** A rate that changes by a smaller factor gets no phase of its own. */
 const MIN_STEP = 1.25;
-/** A share that grows less is no rise. */
+/** A kind has a rise only if its share of its operation is more than this many times its share at other times. */
 const MIN_RISE = 2;
+/** The most rounds of cutting. Each round can split a phase into three. */
 const MAX_DEPTH = 4;
 /** Errors, rises and the rest of an operation with a rise get this many times more examples. */
 const FAVOR = { problem: 2, rise: 8, besideRise: 3 };
 /** The fewest examples of a rise: a statistical test needs about this many. */
 const RISE_EXAMPLES = 12;
-/** Bounds the contrasts of each sort, since each costs a query. */
+/**
+ * The most contrasts for rises in traffic, and half the most for each of the other two sorts. Each contrast costs a
+ * query.
+ */
 const CONTRASTS = 3;
 
 /** Cuts each kind where its rate changes, and scores the phases in which its share of its operation rose. */
@@ -62,7 +70,10 @@ function sum(counts: readonly number[], from = 0, to = counts.length): number {
   return sumBy(counts.slice(from, to), (count) => count);
 }
 
-/** The ends of the phases. It cuts out the interval that differs most (circular binary segmentation; Olshen 2004). */
+/**
+ * The ends of the phases between two buckets. Cuts out the interval whose rate differs most from the rest, and repeats
+ * that in each part (circular binary segmentation; Olshen 2004).
+ */
 function cut(counts: readonly number[], from: number, to: number, limit: number, depth: number): number[] {
   const total = sum(counts, from, to);
   let best = { score: limit, start: from, end: to };
@@ -79,7 +90,10 @@ function cut(counts: readonly number[], from: number, to: number, limit: number,
   return edges.slice(1).flatMap((end, i) => cut(counts, edges[i] ?? from, end, limit, depth - 1));
 }
 
-/** The starts of about `strata` periods. The cube root keeps a busy kind from taking all. */
+/**
+ * The starts of about `strata` periods. A phase gets periods by the cube root of its count, so that a busy kind does
+ * not take all.
+ */
 export function divide(phases: readonly RatePhase[], strata: number): { kind: KindCounts; at: number }[] {
   const rises = Map.groupBy(mainRises(phases), ({ kind }) => kind.operation);
   // The other spans of an operation end where its rise does, so that the shares in and outside of it are exact.
@@ -96,6 +110,8 @@ export function divide(phases: readonly RatePhase[], strata: number): { kind: Ki
       return { kind, from, to, count, claim: Math.cbrt(count) * favor, least: rise > 0 ? RISE_EXAMPLES : 1 };
     });
   });
+  // Each part gets one period. The periods that are left, but at least half of `strata`, are shared out by claim. The
+  // minimums of rises may add up to a third of `strata`.
   const scale = Math.max(strata / 2, strata - parts.length) / sumBy(parts, ({ claim }) => claim);
   const room = Math.min(1, strata / 3 / sumBy(parts, ({ least }) => least - 1));
   return parts.flatMap(({ kind, from, to, count, claim, least }) => {
@@ -104,14 +120,17 @@ export function divide(phases: readonly RatePhase[], strata: number): { kind: Ki
   });
 }
 
-/** Some spans whose attributes may differ from those of `others`: of their operation then, or of their kind at other times. */
+/**
+ * A phase, and the number of `others` spans to compare its attributes with. Those are the rest of its operation in the
+ * same period or, if `isOverTime`, its own kind at other times.
+ */
 interface SpanContrast {
   phase: RatePhase;
   others: number;
   isOverTime: boolean;
 }
 
-/** The rises in a share, the commonest steady errors, and the rises in traffic. */
+/** The contrasts for rises in a kind's share, for the commonest steady errors, and for rises in traffic. */
 export function contrastsOf(phases: readonly RatePhase[]): SpanContrast[] {
   const kinds = distinct(phases.map(({ kind }) => kind));
   const largest = phases.filter(({ rise }) => rise === 0).sort((a, b) => b.count - a.count);

@@ -1,4 +1,7 @@
-/** The span table of the OpenTelemetry exporter: its rows as OTLP spans, and what tells kinds of spans apart. */
+/**
+ * Reads the span table that OpenTelemetry's ClickHouse exporter writes. Recognizes such a table by its columns, and
+ * converts its rows to OTLP spans.
+ */
 
 import { elementsOf, type JsonObject, membersOf } from '#common/json';
 import type { CaptureEntry } from '#formats/captures/entry';

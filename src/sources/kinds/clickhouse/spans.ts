@@ -1,4 +1,8 @@
-/** Fetches whole traces: all that have a selected span in the window or, if those are too many, examples. */
+/**
+ * Fetches whole traces from ClickHouse: all that have a selected span in the time window or, if those are too large,
+ * examples. For examples, the spans are divided into strata, each the similar spans of one period, and one trace is
+ * drawn from each; see `span-examples.ts`.
+ */
 
 import { z } from 'zod';
 import { sumBy } from '#common/counting';
@@ -11,16 +15,22 @@ import { drawExamples, Examples, kindOf, poolOf, TRACE_HASH } from './span-examp
 import type { SpanTable } from './span-table.ts';
 import { rowsOf } from './table.ts';
 
-/** The rest of a trace is sought this far outside the window. Further spans would look like a fall in traffic. */
+/**
+ * The rest of a trace is sought outside the window, for `ms` or `share` of its length, whichever is less. Spans from
+ * further out would look like a fall in traffic.
+ */
 const MARGIN = { ms: 60_000, share: 0.05 };
-/** A query of 256 KiB lists `most` traces, and an analysis takes `spans` with ease. */
+/**
+ * The number of example traces: `share` of the selected traces, and at least `least`. At most `most` fit into a query
+ * of 256 KiB, and they should hold at most `spans` spans, which an analysis handles with ease.
+ */
 const EXAMPLES = { share: 0.03, least: 400, most: 7_000, spans: 150_000 };
 const SAMPLE_ROWS = 10_000;
 
 export const SpanPlan = z.object({ examples: Examples, records: z.number(), bytes: z.number() });
 export type SpanPlan = z.infer<typeof SpanPlan>;
 
-/** Undefined if the traces take no more than `maxBytes`. */
+/** Draws the example traces. Undefined if all selected traces take no more than `maxBytes`. */
 export async function planSpans(
   client: ClickHouseClient,
   table: SpanTable,

@@ -1,4 +1,7 @@
-/** Finds the time, node, text, level and fields of a log table, as SQL expressions. */
+/**
+ * Finds which columns of a ClickHouse log table have each role: time, node (the writer of a record), message, level and
+ * further fields. The result is a set of SQL expressions, from which all queries are built.
+ */
 
 import { z } from 'zod';
 import { truncateText } from '#common/shorten';
@@ -87,12 +90,13 @@ function tableIdentifier(name: string): string {
 /** @throws UnknownTable if the table or its database does not exist */
 export function columnsOf(client: ClickHouseClient, name: string): Promise<TableColumn[]> {
   return client.all(`DESCRIBE TABLE ${tableIdentifier(name)}`, ColumnRow).catch((error: unknown) => {
+    // 60 is UNKNOWN_TABLE, and 81 is UNKNOWN_DATABASE.
     if (!(error instanceof UserError) || !/Code: (?:60|81)\b/.test(error.message)) throw error;
     throw new UnknownTable(`ClickHouse has no table '${name}'.`);
   });
 }
 
-/** Whether a table does not exist, or this user may not read it. */
+/** Whether an error says that a table does not exist, or that this user may not read it (497, ACCESS_DENIED). */
 export function isUnavailable(error: unknown): boolean {
   return error instanceof UserError && /has no table|Code: 497\b/.test(error.message);
 }
@@ -200,7 +204,7 @@ function severityName(sql: string): string {
   return `${names}[intDiv(toUInt8(ifNull(${sql}, 0)) + 7, 4)]`;
 }
 
-/** To the range of `DateTime`. */
+/** Clamps Unix seconds to the range of `DateTime`. */
 function clampSeconds(seconds: bigint): bigint {
   if (seconds < 0n) return 0n;
   return seconds > 0xffff_ffffn ? 0xffff_ffffn : seconds;

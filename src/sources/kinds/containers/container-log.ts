@@ -1,4 +1,8 @@
-/** Reads the timestamped log of a container within a time window, from any position. */
+/**
+ * Reads the log of a Kubernetes or Docker container within a time window, and can resume where an earlier call stopped.
+ * Each line starts with a stamp, the time that the container runtime gave it. Parts of the log that cannot be read, for
+ * example after a rotation, are reported as gaps.
+ */
 
 import { z } from 'zod';
 import { sumBy } from '#common/counting';
@@ -183,7 +187,10 @@ export class ContainerLog {
     }
   }
 
-  /** Rotated files are left out without a word. The sign of them is a log that begins long after its container. */
+  /**
+   * The server silently leaves out rotated files. A log that begins long after its container started is the sign of
+   * them.
+   */
   async #checkRotation(firstMs: number): Promise<void> {
     const { sinceMs } = this.#window;
     const startedMs = this.origin.startsMs.findLast((ms) => ms <= firstMs);

@@ -1,4 +1,7 @@
-/** The logs of several containers as pages, one log after the other in the order of their keys. */
+/**
+ * Turns the logs of several containers into the pages of a fetch, one log after the other in the order of their keys.
+ * Each page has a cursor, from which a later call can continue.
+ */
 
 import { z } from 'zod';
 import { counted } from '#common/plural';
@@ -9,7 +12,7 @@ import { advance, type ContainerLog, type LineBatch, positionSchema, START } fro
 /** The number of logs that are requested at a time. */
 const CONCURRENCY = 4;
 
-/** Containers are listed anew in every call. */
+/** The cursor names a log by its key and not by its index, because containers are listed anew in every call. */
 export const logCursorSchema = z.object({
   /** The key of the last log that was begun, and the position in it unless it was finished. */
   log: z.string(),
@@ -26,7 +29,10 @@ export function parseCursor<Value>(cursor: FetchCursor, schema: z.ZodType<Value>
   return data;
 }
 
-/** Yields what is left after `from`, whose other members every cursor keeps. Only a fetch that ends returns a cursor. */
+/**
+ * Yields the pages after the cursor `from`, and copies its further members into each new cursor. Returns the last
+ * cursor, or undefined if `maxRecords` ended the fetch.
+ */
 export async function* logPages(
   all: readonly ContainerLog[],
   { position: begun, ...from }: LogCursor,
@@ -48,7 +54,8 @@ export async function* logPages(
   let recordsLeft = maxRecords;
   const firsts: Promise<IteratorResult<LineBatch>>[] = [];
   for (const [index, { origin, start, batches }] of logs.entries()) {
-    // The first batches of the next logs are requested before their turn, and an error is thrown only in it.
+    // The first batches of the next logs are requested ahead. An error of such a request is thrown only when its log
+    // has its turn.
     for (const next of logs.slice(index + firsts.length, index + CONCURRENCY)) {
       const first = next.batches.next();
       first.catch(() => {});

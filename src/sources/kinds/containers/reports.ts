@@ -1,4 +1,7 @@
-/** What Kubernetes and Docker report alike: events, objects, and what is not well. */
+/**
+ * Builds what the Kubernetes and Docker sources both produce: the files of events and objects in a capture (the folder
+ * that a fetch stores), and the warning about restarted or unhealthy containers.
+ */
 
 import { listAndCount } from '#common/shorten';
 import type { CaptureEntry } from '#formats/captures/entry';

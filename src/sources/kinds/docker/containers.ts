@@ -61,7 +61,10 @@ const containerSchema = z.object({
 });
 export type DockerContainer = z.infer<typeof containerSchema>;
 
-/** Stopped ones too. @param projects empty for all containers */
+/**
+ * Lists and inspects the containers, including stopped ones.
+ * @param projects the Compose projects, or empty for all containers
+ */
 export async function listContainers(
   docker: Program,
   projects: readonly string[],

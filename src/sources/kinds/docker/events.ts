@@ -26,7 +26,10 @@ const eventSchema = z
     timeMs: timeNano / 1e6,
   }));
 
-/** @param now the engine's time. `docker events` waits for a later one. */
+/**
+ * Reads the events of the selected containers in the window.
+ * @param now the engine's time. With a later `--until`, `docker events` would wait until then.
+ */
 export async function readEvents(
   docker: Program,
   now: string,

@@ -1,4 +1,7 @@
-/** `docker logs` prints a container's stdout and stderr on two pipes, which are read in no fixed order. */
+/**
+ * `docker logs` prints a container's stdout and stderr on two pipes, which are read in no fixed order. This file merges
+ * them by each line's timestamp ("stamp"), so that a resumed fetch sees the same order.
+ */
 
 import { MAX_LINE_CHARS, STAMP_LENGTH, UTC_STAMP } from '../containers/container-log.ts';
 import { asRefusal, type CommandRefusal, type PipeText } from '../containers/program.ts';
@@ -37,7 +40,7 @@ class HeldLines {
   #next = 0;
   #tail = '';
 
-  /** That of the next line. */
+  /** The stamp of the next line. */
   get stamp(): string {
     return this.#lines[this.#next]?.slice(0, STAMP_LENGTH) ?? '';
   }

@@ -1,6 +1,7 @@
 /**
- * The namespaces whose objects a fetch saves: those of the selection, and those that its pods call. Each is saved whole,
- * because a pod may call any Service of its namespace by a name that only its code or a ConfigMap holds.
+ * Chooses the Kubernetes namespaces whose objects a fetch saves: the namespaces of the selected pods, and those that
+ * these pods call. Each is saved whole, because a pod may call any Service of its namespace by a name that only its
+ * code or a ConfigMap holds.
  */
 
 import { distinct } from '#common/collections';
@@ -12,14 +13,17 @@ import { asRefusal, CommandRefusal, type Program } from '../containers/program.t
 import { isList, knownNamespaces, NAMESPACE } from './inventory.ts';
 import { namespaceFlags, type Pod, podsIn } from './pods.ts';
 
-/** Each takes up to 19 of the files that a capture may have. */
+/**
+ * Each namespace takes up to 19 files, one for each kind of object, and a capture (a fetch's folder) holds a limited
+ * number.
+ */
 const MAX_NAMESPACES = 100;
 const NAMES_SHOWN = 5;
 const WORKLOADS = 'deployments,statefulsets,daemonsets,jobs';
-/** These have the labels of their pods, which a workload itself may lack. */
+/** Revisions have the labels of their pods, which a workload itself may lack. */
 const REVISIONS = 'replicasets,controllerrevisions';
 
-/** Namespaces are as `namespaceFlags` takes them. */
+/** Each namespace is a name, `*` for all, or empty for the namespace of kubectl's context. */
 export interface PodSelection {
   /** What the source's configuration allows. */
   configured: readonly string[];
@@ -31,7 +35,7 @@ export interface PodSelection {
 interface SavedNamespaces {
   /** Empty if nothing is selected, so that a mistyped name gives an error and no capture. */
   saved: string[];
-  /** Those of them that the call did not ask for. */
+  /** The saved namespaces that the call did not ask for. */
   outside: string[];
   missing: Missing[];
   warnings: string[];

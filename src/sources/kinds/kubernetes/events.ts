@@ -1,4 +1,7 @@
-/** The events of the selected pods, of what they depend on and of their machines, and the deleted pods that they reveal. */
+/**
+ * Reads the Kubernetes events of the selected pods, of the objects that they depend on, and of their machines
+ * (Kubernetes nodes). The events also reveal deleted pods, whose logs are then reported as missing.
+ */
 
 import { z } from 'zod';
 import { distinct } from '#common/collections';
@@ -96,7 +99,7 @@ export async function readEvents(
   }
   for (const namespace of outside)
     keep((await list(`events in namespace ${namespace}`, namespaceFlags(namespace)))?.filter(isOfDependency));
-  // The machine of a pod that is gone is unknown, so then all count.
+  // The machine of a deleted pod is unknown, so in that case the events of all machines are kept.
   const machines = new Set(isAnyPodGone ? [] : pods.flatMap(({ spec }) => spec.nodeName ?? []));
   const ofMachines = (await list('events of nodes', MACHINE_FLAGS))?.filter(isOfMachine);
   keep(ofMachines?.filter(({ involvedObject }) => machines.size === 0 || machines.has(involvedObject.name)));
@@ -144,7 +147,10 @@ async function ofSelection(
   };
 }
 
-/** All events of workloads and claims, and the warnings of anything else, explain the state of a saved object. */
+/**
+ * Whether an event may explain the state of a saved object: any event of a workload or claim, or a warning about
+ * anything but a machine.
+ */
 function isOfDependency(event: ClusterEvent): boolean {
   return DEPENDENCY_KIND.test(event.involvedObject.kind) || (event.type === 'Warning' && !isOfMachine(event));
 }
@@ -154,14 +160,16 @@ function isOfMachine({ involvedObject }: ClusterEvent): boolean {
 }
 
 function inWindow(events: readonly ClusterEvent[], { sinceMs, untilMs }: FetchRequest): ClusterEvent[] {
+  // Events often have whole seconds, so the true time may be up to a second later.
   return events
     .filter((event) => lastMs(event) + 1000 > sinceMs && firstMs(event) < untilMs)
     .sort((a, b) => firstMs(a) - firstMs(b));
 }
 
 /**
- * Tells the events of some pods. Events have no labels, so they belong to a selection by its pods, their owners and siblings, and by the name of their
- * workload. If no pod is left, any rollout or deleted pod may be the reason.
+ * Returns a test for whether an event concerns some pods. Events have no labels, so they are matched by the pods'
+ * owners and by the name of their workload, which includes sibling pods. If no pod is left, every event of a rollout or
+ * a pod matches, since it may be the reason.
  */
 function relatedTo(pods: readonly Pod[]): (event: ClusterEvent) => boolean {
   const owners = new Set(pods.flatMap(({ metadata }) => metadata.ownerReferences.map(({ uid }) => uid)));

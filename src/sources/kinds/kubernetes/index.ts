@@ -1,4 +1,8 @@
-/** Kubernetes, through the user's kubectl: the events and logs of the selected pods, and the objects around them. */
+/**
+ * The Kubernetes source. Through the user's kubectl it fetches the events and logs of the selected pods, and the
+ * objects around them. A run is one start of a container, with its own log. The cursor lets a later call continue the
+ * fetch.
+ */
 
 import { z } from 'zod';
 import { counted } from '#common/plural';

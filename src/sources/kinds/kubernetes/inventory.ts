@@ -1,4 +1,8 @@
-/** The namespaces that a call may read, and what they hold. */
+/**
+ * Decides which Kubernetes namespaces a call may read, and describes their pods. In a list of namespaces, `*` stands
+ * for all, and the empty name for the namespace of kubectl's context. `scope` is the call's argument that chooses
+ * namespaces.
+ */
 
 import { z } from 'zod';
 import { distinct } from '#common/collections';
@@ -12,7 +16,10 @@ import { troubleWarnings } from '../containers/reports.ts';
 import { containersOf, getItems, listPods, type Pod, workloadOf } from './pods.ts';
 
 export const NAMESPACE = /^[a-z\d](?:[a-z\d-]{0,61}[a-z\d])?$/;
-/** The pods of more namespaces are too many to list unasked. Their names must also fit into `scope`. */
+/**
+ * Without a `scope`, pods are listed in at most this many namespaces. Their joined names must fit into `scope`, which
+ * takes 300 characters.
+ */
 const MAX_SURVEYED = { namespaces: 10, chars: 300 };
 /** Controllers add these to tell releases and single pods apart. */
 const GENERATED_LABEL = /(?:-hash|-uid|-generation|pod-index)$/;

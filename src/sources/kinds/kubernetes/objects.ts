@@ -1,4 +1,7 @@
-/** The objects of some namespaces, and the nodes, as one file for each kind and namespace. */
+/**
+ * Saves the Kubernetes objects of some namespaces, and the cluster's nodes, as one JSON file for each kind and
+ * namespace. The analysis checks these files for broken objects.
+ */
 
 import { z } from 'zod';
 import { errorMessage } from '#common/errors';
@@ -39,6 +42,7 @@ const TRAFFIC_KINDS: readonly ResourceKind[] = [
   ['httproutes', 'HTTPRoute', `${GATEWAY_API}/v1`],
   ['grpcroutes', 'GRPCRoute', `${GATEWAY_API}/v1`],
 ];
+/** The current revision and the one before it, which together show what a rollout changed. */
 const KEPT_REVISIONS = 2;
 /** With more namespaces, one list of the whole cluster is faster than a list of each. */
 const MAX_LISTED_SINGLY = 5;
@@ -68,7 +72,8 @@ export function objectLists(namespaces: readonly string[], mayListAll: boolean):
 }
 
 /**
- * The files of a list, or its gap if it is forbidden, too large or too slow, so that the logs still come.
+ * The files for a list of objects. A list that is forbidden, too large or too slow is reported as missing, so that the
+ * fetch goes on to the logs.
  * @throws UserError if the server no longer answers. The fetch can then be continued.
  */
 export async function readObjects(

@@ -1,4 +1,7 @@
-/** The selected pods, and which runs of their containers have a log in a time window. */
+/**
+ * Lists the selected Kubernetes pods, and finds which runs of their containers have a log in a time window. A run lasts
+ * from one start of a container to its exit.
+ */
 
 import { z } from 'zod';
 import { counted } from '#common/plural';
@@ -99,7 +102,7 @@ export async function listPods(
   return lists.flat();
 }
 
-/** Those of the pods that were listed for a namespace, which is as for `namespaceFlags`. */
+/** The pods that were listed for a namespace, which is a name, `*` or empty as for `namespaceFlags`. */
 export function podsIn(namespace: string, pods: readonly Pod[]): Pod[] {
   return pods.filter(({ metadata }) => ['', '*', metadata.namespace].includes(namespace));
 }

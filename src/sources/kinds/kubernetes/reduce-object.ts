@@ -17,7 +17,7 @@ const METADATA = [
   'ownerReferences',
   'finalizers',
 ];
-/** Annotations may hold a copy of the whole object, with its credentials. The others are long lists of a node. */
+/** Annotations may hold a copy of the whole object, with its credentials. The other keys hold long lists. */
 const DROPPED = new Set(['annotations', 'managedFields', 'images', 'volumesAttached', 'volumesInUse']);
 /** Names that must still match each other. An image such as `shop/token:4f2a` would be taken for a secret. */
 const VERBATIM = new Set(['labels', 'matchLabels', 'selector', 'nodeSelector', 'image', 'imageID']);

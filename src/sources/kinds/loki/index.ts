@@ -1,4 +1,7 @@
-/** Logs from Grafana Loki, through `query_range`. */
+/**
+ * Fetches logs from Grafana Loki, through `query_range`. A stream is the records with one set of labels. Loki has no
+ * cursor, so pages are cut between timestamps, and a timestamp that fills a page is split by stream.
+ */
 
 import * as z from 'zod';
 import { UserError } from '#common/user-error';

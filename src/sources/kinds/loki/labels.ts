@@ -1,4 +1,4 @@
-/** What Loki's index knows about its streams. */
+/** Lists the labels of Loki's streams and their values, from its index, to describe what can be fetched. */
 
 import * as z from 'zod';
 import { sumBy } from '#common/counting';
@@ -41,7 +41,7 @@ export async function listNames(
   return (answer.data.data ?? []).filter((name) => !name.startsWith('__'));
 }
 
-/** The labels in a range of time, and for an empty selector one that selects the most. */
+/** The labels in a range of time. If no selector was given, also suggests the selector that covers the most logs. */
 export async function describeLabels(
   http: HttpClient,
   selector: string,

@@ -1,4 +1,7 @@
-/** The requests to OpenSearch or Elasticsearch, and what differs between the two. */
+/**
+ * Sends the requests to OpenSearch or Elasticsearch, and hides what differs between the two. A fetch reads from a point
+ * in time, a view of the indices that does not change while it is paged through.
+ */
 
 import { unescape as percentDecode } from 'node:querystring';
 import { z } from 'zod';
@@ -17,7 +20,7 @@ const DEFAULT_INDEX = 'logs-*,filebeat-*,logstash-*,fluent*,ss4o_logs-*,otel-log
 const TIME_FIELDS = ['@timestamp', 'timestamp', 'time', 'Timestamp', 'observedTimestamp'];
 const KEEP_ALIVE = '2m';
 const MAX_LISTED = 5;
-/** A request line may have 4 KiB. */
+/** The longest list of index names in a URL, since a request line may have only 4 KiB. */
 const MAX_INDEX_CHARS = 3000;
 
 interface Product {
@@ -116,7 +119,7 @@ type SearchAnswer = Omit<z.infer<typeof Result>, 'hits'> &
 export interface PointInTime {
   tiebreaker: string;
   search(body: object): Promise<SearchAnswer>;
-  /** Never throws: the server also closes it after a short while. */
+  /** Never throws: the server also closes the view itself after `KEEP_ALIVE`. */
   close(): Promise<void>;
 }
 

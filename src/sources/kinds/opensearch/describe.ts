@@ -1,4 +1,7 @@
-/** The indices and keyword fields of a window, with their commonest values. */
+/**
+ * Describes an OpenSearch or Elasticsearch source: the indices and keyword fields of a time window, with their
+ * commonest values.
+ */
 
 import { distinct } from '#common/collections';
 import { increment } from '#common/counting';
@@ -10,7 +13,10 @@ import { usualName } from './documents.ts';
 import { allows, streamOf } from './index-names.ts';
 import { queryOf, sortOf } from './scan.ts';
 
-/** Index templates map thousands of fields that no document has, so the newest documents say which are used. */
+/**
+ * The number of newest documents that show which fields are used. Index templates map thousands of fields that no
+ * document has.
+ */
 const SAMPLED = 200;
 const MAX_FIELDS = 20;
 const MAX_VALUES = 200;

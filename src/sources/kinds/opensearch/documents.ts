@@ -1,4 +1,8 @@
-/** Reads the documents of Filebeat and ECS, Fluent Bit, Logstash, Data Prepper and the OpenTelemetry exporters as logs. */
+/**
+ * Reads the documents of Filebeat and ECS, Fluent Bit, Logstash, Data Prepper and the OpenTelemetry exporters as logs.
+ * Each collector names its fields differently, so each role (node, message, level, order) has a list of candidate
+ * fields. The node is the writer of a record.
+ */
 
 import { membersOf, parseJson } from '#common/json';
 import type { CaptureEntry } from '#formats/captures/entry';
@@ -64,7 +68,7 @@ export function documentReader(options: SourceConfig['options'], timeField: stri
   };
 }
 
-/** The time once more, and the tags that Logstash adds to whatever comes from Beats. */
+/** Whether a field is only a second copy of the time, or the tags that Logstash adds to whatever comes from Beats. */
 function isCollectorNote(name: string, value: unknown): boolean {
   if (name === 'tags') return [value].flat().every((tag) => `${tag}`.startsWith('beats'));
   return name === '@timestamp' || (name === 'time' && /^\d{4}-\d\d-\d\dT/.test(`${value}`));

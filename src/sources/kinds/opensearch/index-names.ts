@@ -1,4 +1,7 @@
-/** Which indices a configured pattern allows. */
+/**
+ * Decides which OpenSearch indices a configured pattern such as `logs-*,-logs-audit` allows, so that a call cannot read
+ * others.
+ */
 
 /** The data stream of a backing index. Other names are returned unchanged. */
 export function streamOf(index: string): string {

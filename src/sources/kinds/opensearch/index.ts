@@ -1,4 +1,7 @@
-/** Logs in OpenSearch or Elasticsearch. */
+/**
+ * The source for logs in OpenSearch or Elasticsearch. It scans a point in time (an unchanging view of the indices) by
+ * millisecond, orders the documents within each millisecond, and keeps a cursor from which a later call can continue.
+ */
 
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
@@ -9,13 +12,13 @@ import { describeIndices } from './describe.ts';
 import { DOCUMENT_OPTIONS, documentReader, type LogDocument, type ReadDocument } from './documents.ts';
 import { keyOf, queryOf, type Scanned, scan } from './scan.ts';
 
-/** The most documents of one millisecond that wait for the rest of it, to be sorted together. */
+/** The most documents that are held back until their millisecond is complete, so that it can be sorted as a whole. */
 const MAX_HELD = 20_000;
 const DIGEST_CHARS = 10;
 
 /**
- * A millisecond, and the joined digests of its documents that were stored. Sort keys are no use here: they hold only
- * within one point in time, and that has expired when a fetch is continued.
+ * The cursor: a millisecond, and the joined digests of its documents that were stored. Sort keys are no use here: they
+ * hold only within one point in time, and that has expired when a fetch is continued.
  */
 const StoredUpTo = z.object({ timeMs: z.number(), stored: z.string() });
 type StoredUpTo = z.infer<typeof StoredUpTo>;

@@ -1,4 +1,8 @@
-/** Pages through a window of a point in time with `search_after`. */
+/**
+ * Pages through a time window of OpenSearch documents with `search_after`. It reads from a point in time, a view of the
+ * indices that does not change. Documents are sorted by their millisecond and then by a tiebreaker, a number that the
+ * server gives each.
+ */
 
 import { UserError } from '#common/user-error';
 import type { Missing } from '#formats/captures/entry';
@@ -8,6 +12,7 @@ import type { PointInTime, SearchHit } from './client.ts';
 
 const FIRST_SIZE = 500;
 const MAX_SIZE = 5000;
+/** The size of answer that the number of documents in a batch is adjusted to. */
 const BATCH_CHARS = 4 * 2 ** 20;
 /** A search covers this many times the span of the batch before it. */
 const HORIZON_FACTOR = 8;
