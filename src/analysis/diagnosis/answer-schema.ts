@@ -1,4 +1,8 @@
-/** The answer of `analyze_logs`. */
+/**
+ * The schema of the answer of `analyze_logs`. The answer is either fields (data) or a page (the same
+ * diagnosis as plain text). A complaint is a log line that is a warning or worse, and a finding is a problem
+ * that fits a failure pattern.
+ */
 
 import { z } from 'zod';
 import { CATEGORIES, SEVERITIES } from '#catalog/patterns/categories';
@@ -60,7 +64,10 @@ export const analyzeLogsOutput = z.object({
       worse: comparisons,
     })
     .optional(),
-  /** The components at fault, the likeliest first. `suffering` are those that only fail because of one. */
+  /**
+   * The components at fault, the likeliest first. `suffering` are those that only fail because of that
+   * component.
+   */
   suspects: rows({
     component: string,
     why: texts,
@@ -68,7 +75,7 @@ export const analyzeLogsOutput = z.object({
     line: optionalNumber,
     suffering: strings,
   }),
-  /** What is not in its desired state, the deepest first. */
+  /** The cluster objects that are not in their desired state, causes before their effects. */
   objects: rows({ object: string, problem: string, ...place }),
   /** The other rows of the page's facts. `topic` is the title of their section. */
   facts: rows({ topic: string, text: string, file: optionalString, line: optionalNumber }),

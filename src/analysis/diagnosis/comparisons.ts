@@ -1,4 +1,8 @@
-/** The rows of the page that compare: bad requests with good ones, the run with its baseline, and replicas' settings. */
+/**
+ * Computes the section Differences of a diagnosis, with the tests of `find_differences`. It makes three
+ * comparisons: failed or slow requests with good ones, the run with its baseline (a healthy run), and the
+ * settings that replicas logged with each other.
+ */
 
 import { posix, relative, sep } from 'node:path';
 import { isWordedAsFailure } from '#catalog/signals/failure-words';
@@ -42,14 +46,14 @@ const MAX_JOINED_ROWS = 300_000;
 interface Compared {
   readonly run: Run;
   readonly healthy: Run | undefined;
-  /** Those of both runs. */
+  /** The traces of the run and of the baseline. */
   readonly traces: readonly Trace[];
   readonly problems: readonly RequestProblem[];
 }
 
 /** The first row of each comparison gets room before the further ones of any. */
 export async function observeDifferences(compared: Compared): Promise<DifferenceFact[]> {
-  // Reduced logs differ from any others by what was selected.
+  // A reduced capture holds only selected records, so a comparison would only find that selection.
   if (compared.run.omitted.records > 0 || compared.healthy?.omitted.records) return [];
   const lists = [await ofRequests(compared), await ofBaseline(compared), await ofReplicas(compared.run)];
   return [...lists.flatMap((list) => list.slice(0, 1)), ...lists.flatMap((list) => list.slice(1))].slice(
@@ -97,7 +101,7 @@ async function ofRequests({ run, traces, problems }: Compared): Promise<Differen
   const requests = new Requests(kinds, judgeOf(problem, tested));
   const isGiven = (kind: ItemKind, field: ItemField): boolean => {
     const labels = [...field.labels.values()].flat();
-    // The row of the requests has its attribute already.
+    // The fact about these requests already names this attribute.
     const isTold = labels.some((label) => apart?.values.some((value) => label.endsWith(`=${value}`)));
     return isTold || isOutcome(field, labels, tested.has(kind));
   };
@@ -109,8 +113,8 @@ async function ofRequests({ run, traces, problems }: Compared): Promise<Differen
 }
 
 /**
- * How a request ended is no reason for it. In its own line, that includes the numbers without a key, such as the status
- * and the size of the answer.
+ * Whether a field only says how a request ended, which cannot be the reason for it. In the request's own
+ * line, that includes numbers without a key, such as the status and the size of the response.
  */
 function isOutcome({ name, isNumber }: ItemField, labels: readonly string[], isOwnLine: boolean): boolean {
   const isKeyed = labels.some((label) => label.startsWith(`${name}=`));

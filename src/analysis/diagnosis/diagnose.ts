@@ -1,4 +1,8 @@
-/** From the arguments of `analyze_logs` to its answer. */
+/**
+ * Runs `analyze_logs`: reads the inputs, diagnoses them (`observe.ts`), recalls memories of past incidents,
+ * and builds the answer as a page (plain text) or as fields. Two other runs may be read: a healthy baseline
+ * (`baseline_paths`), and an earlier run that had the problem (`before_paths`), to verify a fix.
+ */
 
 import { DEFAULT_MAX_BYTES } from '#common/arguments';
 import { ALL_TIME } from '#common/interval';
@@ -104,7 +108,8 @@ export async function diagnose(
     const observed = await observe(run, question, baseline);
     const verification = earlier && (await (await import('./verify.ts')).verifyFix(earlier, observed));
     const isProblemAbsent = isAbsent(verification?.outcome);
-    // What was not read may have come first, and the verdict on a fix only says whether it worked.
+    // No root cause is confirmed in a partial result, since the unread part may hold an earlier cause, or
+    // when a fix is verified.
     const named = findingsOf(observed, args, gapsOf(observed).length === 0 && !earlier);
     const earlierFindings = earlier ? findingsOf(earlier).findings : [];
     const maxBytes = args.max_bytes ?? (args.detail === 'full' ? DEFAULT_MAX_BYTES : undefined);

@@ -1,4 +1,8 @@
-/** Takes a run through the stages of a diagnosis. Each is a function of the table and of earlier results. */
+/**
+ * Takes a run (the input under diagnosis) through the stages of a diagnosis. It collects facts, such as
+ * restarts and failed requests, and changes, which say how each kind of log line behaves over time. `judge`
+ * then decides which of them are problems. A phase is a time in which errors are expected, such as start-up.
+ */
 
 import { distinct } from '#common/collections';
 import { overlap, type Period } from '#common/interval';
@@ -100,7 +104,7 @@ export async function observe(run: Run, question: Question, baseline: Baseline |
   };
   const changes = run.kinds.map((log) => changeOf(context, log)).filter(isAsked);
   const ofStated = stated === run ? context : { ...context, run: stated };
-  // A runner's lines are told as facts, and tests that pass provoke warnings on purpose.
+  // A test runner's lines are already facts, and tests that pass provoke warnings on purpose.
   const mayBeIncident = (change: Change): boolean =>
     !change.rows.every(tests.isOfRunner) && (isError(change) || !change.rows.every(tests.hasPassed));
   return judge({

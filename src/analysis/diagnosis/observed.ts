@@ -1,4 +1,9 @@
-/** All that was observed in the time in question. Nothing in it is judged or worded yet. */
+/**
+ * Defines `Observed`: all that was found in the time in question, before it is judged or worded. A fact is
+ * something logged or measured, such as a restart. A change says how one kind of log line behaves over time.
+ * A stop is a regular line that ceases, a shift is a logged number that moves, and an episode is errors and
+ * warnings that begin together.
+ */
 
 import type { BaselineFact } from './changes/baseline.ts';
 import type { ChangeContext } from './changes/behavior.ts';
@@ -21,7 +26,7 @@ import type { WorkFact } from './facts/work/work.ts';
 import type { Coverage } from './run/observations.ts';
 import type { Question } from './run/question.ts';
 
-/** What has a row among the facts of a page. */
+/** Every type of fact that an answer can list. */
 export type Fact =
   | TestFact
   | ProjectMatch

@@ -1,4 +1,7 @@
-/** Finds an analysis by its id. One that this process does not have is run again from its saved call. */
+/**
+ * Finds an analysis by its id. If this process does not hold the analysis, it is run again from the call
+ * saved in the cache.
+ */
 
 import { UserError } from '#common/user-error';
 import { unknownAnalysis } from '../query/analysis-store.ts';

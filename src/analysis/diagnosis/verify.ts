@@ -1,4 +1,10 @@
-/** Turns the diagnoses of an earlier and a later run into what the verification of a fix needs. */
+/**
+ * Decides whether a fix worked, from the diagnoses of an earlier run that had the problem and of a later run.
+ * Recorded experiments are compared by their trials (runs of the command). Otherwise this file chooses the
+ * signs of the earlier problem, which `verify` seeks in the later logs. A disturbance is an event such as a
+ * restart. A trigger is the disturbance or injected fault that provoked the problem, and a test of the fix
+ * must repeat it. A change says how one kind of log line behaves, and a complaint is a warning or worse.
+ */
 
 import { distinct } from '#common/collections';
 import { ALL_TIME, contains, overlap } from '#common/interval';
@@ -195,7 +201,10 @@ function failuresOf({ problems }: Judged): Failure[] {
   return partsOf(problems).flatMap((problem) => (isShownByFact(problem) ? problem.fact : []));
 }
 
-/** Those of a start or a stop are left out. The ones that are not background come first. */
+/**
+ * The most important complaints from an error score on, apart from those of a start or a stop. Background
+ * noise comes last.
+ */
 function complaintsOf({ changes }: Judged, minErrorScore: number): Change[] {
   return changes
     .filter((change) => change.log.errorScore >= minErrorScore && !isPhase(change.behavior))
@@ -233,7 +242,10 @@ function subjectOf(fact: Failure): string | undefined {
   return [failureMode, writer, called, routes[0]].join('\n');
 }
 
-/** Those of the incident whose routes are known. One without an onset counts only if it is the incident. */
+/**
+ * The incident's problems of requests whose routes are known. A problem without an onset counts only if it is
+ * the incident itself.
+ */
 function requestProblems({ requests, incident }: Judged): Extract<EarlierProblem, { type: 'requests' }>[] {
   const during = problemsIn(requests.facts).filter(
     (candidate) => harmOf(candidate) && (!incident?.period || overlap(candidate.period, incident.period)),

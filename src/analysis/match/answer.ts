@@ -1,3 +1,8 @@
+/**
+ * Fits the answer of `match_failure_pattern` into its size limit. In the answer's catalog, a slug is a
+ * pattern's id and a sign is its most telling symptom.
+ */
+
 import { slugOf } from '#catalog/patterns/sign-line';
 import { plural } from '#common/plural';
 import { jsonBytes } from '#common/safety/safe-output';

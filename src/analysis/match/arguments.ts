@@ -1,3 +1,5 @@
+/** The arguments of `match_failure_pattern`. `flag` adds what the command line needs. */
+
 import { z } from 'zod';
 import { CATEGORIES } from '#catalog/patterns/categories';
 import { maxBytesParam } from '#common/arguments';

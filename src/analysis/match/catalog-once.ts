@@ -1,4 +1,8 @@
-/** The catalog is most of an answer without a match, so a connection gets it once, and again only by asking. */
+/**
+ * Keeps `match_failure_pattern` from repeating the catalog, which is most of an answer without a match. An
+ * MCP connection gets the list once, and again only by asking. A sign is a pattern's line in that list, and a
+ * slug is its id.
+ */
 
 import type { Category } from '#catalog/patterns/categories';
 import type { MatchAnswer } from './answer-schema.ts';

@@ -1,3 +1,9 @@
+/**
+ * Relates failure patterns to each other and to the errors of a log excerpt, so that an effect, or a pattern
+ * that explains too little, is not presented as a clear match. A signal is what a log phrase states. A
+ * typical effect is one that nearly any problem has.
+ */
+
 import { type Catalog, findPattern } from '#catalog/patterns/catalog';
 import { EFFECT_SIGNALS } from '#catalog/signals/effects';
 import type { PatternEvidence } from './evidence.ts';

@@ -1,3 +1,8 @@
+/**
+ * For a weak match, chooses one check that the user can make to tell a candidate pattern from its rival, the
+ * pattern next to it in the ranking.
+ */
+
 import type { PatternEntry } from '#catalog/patterns/pattern-schema';
 import { maxBy } from '#common/collections';
 import type { WordFit } from './word-fit.ts';

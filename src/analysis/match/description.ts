@@ -1,3 +1,9 @@
+/**
+ * Separates what a user observed from what they guess or have ruled out, so that "maybe the disk" and "DNS
+ * resolves fine" are no evidence for those causes. It also finds quoted errors. While the prose is searched,
+ * each quotation is hidden: replaced by underscores.
+ */
+
 import { expandPhrase } from '#catalog/patterns/phrase';
 import type { WordsEntry } from '#catalog/patterns/word-schema';
 import type { TextRange } from '#common/text-range';

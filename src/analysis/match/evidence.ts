@@ -1,3 +1,10 @@
+/**
+ * Turns log signals and the findings of an analysis into weighted evidence for failure patterns. A signal is
+ * what a log phrase of the catalog states, such as `connection-refused`. All weights are in units of
+ * information, the scale of the inverse document frequency in `symptom-index.ts`, so that `score.ts` can add
+ * them.
+ */
+
 import type { Catalog } from '#catalog/patterns/catalog';
 import type { PatternId, Signal } from '#catalog/patterns/names';
 import { EFFECT_SIGNALS } from '#catalog/signals/effects';

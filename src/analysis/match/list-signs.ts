@@ -1,3 +1,8 @@
+/**
+ * Lists the failure patterns for an answer without a clear match. Each line has a pattern's id and its sign,
+ * which is the symptom that best tells it from the others.
+ */
+
 import type { Catalog } from '#catalog/patterns/catalog';
 import type { Category } from '#catalog/patterns/categories';
 import type { PatternEntry } from '#catalog/patterns/pattern-schema';

@@ -1,4 +1,7 @@
-/** Answers the argument `pattern`: one pattern in full, or a line for each. */
+/**
+ * Answers the argument `pattern` of `match_failure_pattern`: one failure pattern in full, chosen by its slug
+ * (its id), or a line for each pattern. No evidence is compared.
+ */
 
 import { type Catalog, findPattern } from '#catalog/patterns/catalog';
 import type { Category } from '#catalog/patterns/categories';
@@ -17,7 +20,7 @@ import { signsOf } from './list-signs.ts';
 const HINT = 'This pattern was asked for by name. No evidence was compared with it.';
 const CATALOG_HINT = 'No evidence was compared. Pass a slug as "pattern" for its checks and fixes.';
 const MAX_SLUG_CHARS = 60;
-/** The parts of a pattern, in the order in which they give way. */
+/** The parts of a pattern, in the order in which they are dropped if the answer is too large. */
 const PARTS = [
   'alerts',
   'metrics',

@@ -1,3 +1,9 @@
+/**
+ * Builds the answer of `match_failure_pattern` from the scores of `score.ts`. The verdict is `match`, `weak`
+ * or `none`, by the best score. Without a clear match, the answer lists the catalog, so that the caller can
+ * choose by each pattern's sign (its most telling symptom) and ask for it by slug (its id).
+ */
+
 import { findPattern } from '#catalog/patterns/catalog';
 import { describeFault } from '#catalog/patterns/describe-fault';
 import type { PatternEntry } from '#catalog/patterns/pattern-schema';

@@ -1,3 +1,8 @@
+/**
+ * Adds a project's own failure patterns to the matches from the built-in catalog. A project pattern matches
+ * if its search finds a line of the input, or if an analysis has a finding with that pattern.
+ */
+
 import { findPattern } from '#catalog/patterns/catalog';
 import { adviceOf, type ProjectPattern } from '#catalog/project/project-pattern';
 import { quoteEvidence } from '#common/safety/quote-line';

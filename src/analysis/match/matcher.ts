@@ -1,3 +1,8 @@
+/**
+ * Builds and caches the indexes with which `match_failure_pattern` compares text with the catalog of failure
+ * patterns.
+ */
+
 import { existsSync, readFileSync } from 'node:fs';
 import type { Catalog } from '#catalog/patterns/catalog';
 import { loadCatalog } from '#catalog/patterns/load-catalog';

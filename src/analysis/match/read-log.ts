@@ -1,3 +1,9 @@
+/**
+ * Reads the log excerpt given to `match_failure_pattern`, and extracts its signals, messages and errors. A
+ * signal is what a log phrase of the catalog states. It is bad if it states a problem, as
+ * `connection-refused` does.
+ */
+
 import type { Signal } from '#catalog/patterns/names';
 import type { SignalMatcher } from '#catalog/signals/signal-matcher';
 import { type LogEvent, lineNumberAt } from '#formats/logs/event';

@@ -1,3 +1,9 @@
+/**
+ * Reduces English text to sentences of features, the form in which descriptions and the catalog's symptoms
+ * are compared. A feature is a concept (a group of synonyms) or a word stem. Negations are tracked, so that
+ * `no message was lost` does not match `lost`.
+ */
+
 import type { TextRange } from '#common/text-range';
 import { stem, type Vocabulary } from './vocabulary.ts';
 
@@ -123,6 +129,8 @@ function toUnits(words: readonly Word[], vocabulary: Vocabulary): WordUnit[] {
     const negator = term.length > 1 ? 0 : vocabulary.negatorAt(stems, i);
     if (negator > 0 || words[i]?.negates) {
       negated = NEGATION_REACH;
+      // The next unit is certainly negated. After a word such as `no`, the next two are: `no message was
+      // lost`.
       certain = SENTENCE_NEGATORS.has(stems[i] ?? '') ? 2 : 1;
       i += Math.max(1, negator);
     } else {

@@ -1,3 +1,10 @@
+/**
+ * Scores each failure pattern against a description, a log excerpt and the findings of an analysis. A
+ * pattern's total is the sum of its evidence and its fit, which is the similarity of its words to the
+ * input's. Both are in units of information, in which a fully matched symptom phrase has about 4 to 8. A
+ * signal is what a log phrase of the catalog states.
+ */
+
 import { type Catalog, findPattern } from '#catalog/patterns/catalog';
 import { increment } from '#common/counting';
 import type { MatchArguments } from './arguments.ts';

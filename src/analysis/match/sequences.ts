@@ -1,4 +1,8 @@
-/** Evidence from the order of signals in an excerpt, for patterns that no single line shows. */
+/**
+ * Finds evidence in the order of an excerpt's signals, for patterns that no single line shows, such as a
+ * crash loop. A signal is what a log phrase of the catalog states, and a hit is one occurrence. Weights are
+ * on the scale of `evidence.ts`.
+ */
 
 import type { PatternId, Signal } from '#catalog/patterns/names';
 import type { PatternEvidence } from './evidence.ts';

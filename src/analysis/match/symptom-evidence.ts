@@ -1,3 +1,9 @@
+/**
+ * Turns the symptom phrases found in a description into evidence, discounting phrases that overlap or fit
+ * many subjects. A subject is a failure pattern or an ordinary topic (one that is no failure). A feature is a
+ * concept or a word stem, and its information is higher the fewer subjects use it.
+ */
+
 import { findPattern } from '#catalog/patterns/catalog';
 import { sumBy } from '#common/counting';
 import type { PatternEvidence } from './evidence.ts';

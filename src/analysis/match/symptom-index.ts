@@ -1,3 +1,9 @@
+/**
+ * Finds the catalog's symptom phrases in a user's description. A subject is a failure pattern or an ordinary
+ * topic. A unit is a word or term of a phrase, and its features are its concepts (groups of synonyms) or its
+ * stem. The information of a feature is higher the fewer subjects use it.
+ */
+
 import type { PatternEntry } from '#catalog/patterns/pattern-schema';
 import type { OrdinaryEntry } from '#catalog/patterns/word-schema';
 import { maxBy, tally } from '#common/collections';

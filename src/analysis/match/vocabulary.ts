@@ -1,3 +1,9 @@
+/**
+ * Maps words to concepts, so that a description matches the catalog's symptoms in other words too. A concept,
+ * such as `#lost`, stands for a list of synonyms. A term is one of those synonyms, of one or more words, and
+ * is looked up by its stems.
+ */
+
 import type { WordsEntry } from '#catalog/patterns/word-schema';
 
 /** Inflectional, then derivational suffixes, each with the minimum length of the remaining stem. */

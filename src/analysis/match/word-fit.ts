@@ -1,3 +1,9 @@
+/**
+ * Measures how much a text's words resemble each subject, so that a description can be ranked even if no
+ * symptom phrase matches. A subject is a failure pattern or an ordinary topic (one that is no failure). Fits
+ * are scaled to units of information, the scale of the evidence in `evidence.ts`.
+ */
+
 import type { Catalog } from '#catalog/patterns/catalog';
 import { tally } from '#common/collections';
 import { increment, sum } from '#common/counting';

@@ -1,4 +1,8 @@
-/** Writes the verdict, the opening sentences of an answer, for a run without an incident. */
+/**
+ * Writes the verdict, the opening sentences of an answer, for a run without an incident. An all-clear says
+ * that nothing failed, and is given only if the input could have shown a failure. A complaint is a log line
+ * that is a warning or worse, and a kind is a group of similar lines.
+ */
 
 import { isWordedAsFailure } from '#catalog/signals/failure-words';
 import { distinct, maxBy } from '#common/collections';
@@ -162,7 +166,10 @@ function isNoticed({ changes }: Judged, fact: FactOf<'downtime' | 'leaders'>): b
   return periods.some((period) => times.some((timeMs) => contains(period, timeMs, AFTERMATH_MS)));
 }
 
-/** Each with its records in the time in question. A kind that surges at another time is steady in this one. */
+/**
+ * The kinds of complaint, each with its records in the time in question. A kind that surges at another time
+ * counts as steady.
+ */
 function complaintsOf({ run, question, changes, tests }: Judged): Change[] {
   const byKind = new Map(changes.map((change) => [change.log, change]));
   return run.kinds.flatMap((log): Change | [] => {

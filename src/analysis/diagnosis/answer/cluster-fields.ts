@@ -1,4 +1,7 @@
-/** The `peers` and the `timeline` of an answer. The most important rows come first, since a long list is cut at its end. */
+/**
+ * Builds two fields of an answer: `peers` (who could not reach whom) and `timeline` (starts, stops, silences
+ * and leaders). The most important rows come first, since a long list is cut at its end.
+ */
 
 import { duration } from '#common/format-numbers';
 import { lengthOf } from '#common/interval';

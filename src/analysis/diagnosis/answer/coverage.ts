@@ -1,4 +1,8 @@
-/** Describes which inputs an analysis read, and what is missing from them. */
+/**
+ * Describes which inputs an analysis read, and what is missing from them. A gap is a reason why the result is
+ * partial. An all-clear is the verdict that nothing failed. A reduced capture is fetched data of which only
+ * examples and counts were kept.
+ */
 
 import { distinct } from '#common/collections';
 import { sumBy } from '#common/counting';

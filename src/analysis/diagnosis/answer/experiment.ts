@@ -1,4 +1,7 @@
-/** Words what the recorder did: the faults that it injected, and the runs of a repeated command. */
+/**
+ * Describes what the recorder (`dsdebug record`) did: the faults that it injected, and the runs of a repeated
+ * command. A fault has fired if the event that it waited for came.
+ */
 
 import { distinct, maxBy } from '#common/collections';
 import { describeSelector, untilOf } from '#common/fault';

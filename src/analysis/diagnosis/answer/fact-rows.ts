@@ -30,7 +30,7 @@ const FIRST_OF_TOPIC: Partial<Record<Topic, number>> = { objects: 4, tests: 5, s
 const MAX_REASONS = 2;
 const MAX_OPERATIONS = 8;
 
-/** The verdict has told the first sign already. */
+/** The rows of a fix's verification, without the first, which the verdict states. */
 function verificationRows({ verification }: Diagnosis): PageRow[] {
   if (verification === undefined) return [];
   const { rows, worse } = verification;
@@ -113,7 +113,8 @@ export function factsByTopic({ facts, problems, incident }: Judged): Map<Topic, 
   return new Map(
     TOPICS.flatMap((topic): [Topic, Fact[]][] => {
       const topicFacts = byTopic.get(topic);
-      // Objects come in the order of their depth, leaders and tests in that of time, and spans in that of their news.
+      // Objects come in the order of their depth, leaders and tests in that of time, and spans with new
+      // errors first.
       const isFixed = topic === 'objects' || topic === 'leaders' || topic === 'tests' || topic === 'spans';
       if (!isFixed)
         topicFacts?.sort((a, b) => (harms.get(b) ?? 0) - (harms.get(a) ?? 0) || isNear(b) - isNear(a));

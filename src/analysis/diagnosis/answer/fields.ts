@@ -1,4 +1,8 @@
-/** A diagnosis as data, for programs. */
+/**
+ * Builds the fields, which are a diagnosis as data for programs, within a size limit. A change says how one
+ * kind of log line behaves over time. A complaint is a warning or an error, and an episode is complaints that
+ * begin together.
+ */
 
 import type { RowOf } from '#common/answer-fields';
 import { distinct, maxBy } from '#common/collections';
@@ -40,7 +44,7 @@ const MAX_EPISODES = 10;
  */
 const BYTES_PER_NAME = 200;
 const MAX_STEADY = 12;
-/** Each list's share of the room. One that is not named has 1. */
+/** Each list's relative share of the size limit. A list that is not named here has 1. */
 const WEIGHTS: Readonly<Record<string, number>> = {
   findings: 24,
   changes: 6,
@@ -49,7 +53,9 @@ const WEIGHTS: Readonly<Record<string, number>> = {
   suspects: 3,
 };
 
-/** While the answer is too large, its longest list loses its least important row. */
+/**
+ * While the answer is too large, the list that is largest for its weight loses the last tenth of its rows.
+ */
 export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: number): DiagnosisAnswer {
   const { run, changes, interest, cluster } = diagnosis;
   const writer = new RowWriter(run, diagnosis.incident?.period?.startMs);

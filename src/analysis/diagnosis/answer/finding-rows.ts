@@ -1,4 +1,7 @@
-/** Problems as rows of the answer, with their evidence, advice and alternatives. */
+/**
+ * Converts problems to the findings of an answer, with their evidence, advice and alternatives. A finding is
+ * a problem that fits a failure pattern, such as `network-partition`.
+ */
 
 import { findPattern } from '#catalog/patterns/catalog';
 import { loadCatalog } from '#catalog/patterns/load-catalog';

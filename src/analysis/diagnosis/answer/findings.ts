@@ -1,4 +1,7 @@
-/** The findings of an answer: the problems that have a name, in their order. */
+/**
+ * Builds the findings of an answer, numbered F1, F2 and so on in the order of their ranking. A finding is a
+ * problem that fits a failure pattern.
+ */
 
 import type { FindingRow, RuledOutRow } from '../answer-schema.ts';
 import type { Judged } from '../problems/judge.ts';

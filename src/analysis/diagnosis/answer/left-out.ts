@@ -1,6 +1,7 @@
 /**
  * Counts what did not fit on the page. Every line that is worded as a failure is in a row or in these counts.
- * The page is the diagnosis as plain text (`page.ts`).
+ * The page is the diagnosis as plain text (`page.ts`). A complaint is a warning or an error, a kind is a
+ * group of similar records, and a form is the records that differ only in their values.
  */
 
 import { memoize } from '#common/collections';
@@ -47,7 +48,7 @@ export class LeftOut {
   readonly #complaints: readonly Change[];
   readonly #sources: readonly Source[];
   readonly #sourcesByKind: ReadonlyMap<KindLog, readonly Source[]>;
-  /** Their lines of failure on a page without rows. */
+  /** The number of lines of failure that a page without any rows would hide. */
   readonly #allLines: number;
   readonly #series: number;
 
@@ -116,7 +117,10 @@ export class LeftOut {
     return sumBy(sources, (source) => this.#hiddenIn(source, rows).lines * source.records);
   }
 
-  /** How many such lines each record of a source has, given the rows of its kind, and the number of one if it is known. */
+  /**
+   * How many lines of failure each record of a source still hides, given the rows of its kind, and the line
+   * number of the first if known.
+   */
   #hiddenIn(
     { form, isWorded, has }: Source,
     rows: readonly PageRow[],

@@ -1,4 +1,7 @@
-/** Chooses the findings that an answer lists. */
+/**
+ * Chooses the findings (problems that fit a failure pattern) that an answer lists, by the arguments `check`,
+ * `nodes`, `max_findings` and `detail`.
+ */
 
 import { distinct } from '#common/collections';
 import { unknownValue } from '#common/nearest-name';

@@ -1,4 +1,7 @@
-/** What a page says about the memory: the investigations that it recalls, and the call that stores a fix. */
+/**
+ * Writes what an answer says about memories, the stored notes on past investigations: the ones that it
+ * recalls, and the suggested call that stores a verified fix.
+ */
 
 import type { RecalledMemory } from '#common/answer-fields';
 import type { SuggestedCall } from '#common/safety/markup';

@@ -1,4 +1,7 @@
-/** Words the injected partitions of a run, with the leaders around them. */
+/**
+ * Describes the network partitions that were injected into a recorded run, and who led before, during and
+ * after each. A group is the replicas of one service, and a tenure is the time in which one of them led.
+ */
 
 import { distinct } from '#common/collections';
 import { quoteLine } from '#common/safety/quote-line';

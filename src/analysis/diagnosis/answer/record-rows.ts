@@ -1,6 +1,7 @@
 /**
  * Chooses the rows of the page that quote log records, the most important first, since the page has a size
- * limit. The page is the diagnosis as plain text (`page.ts`).
+ * limit. The page is the diagnosis as plain text (`page.ts`). A kind is a group of similar records, and a
+ * complaint is a warning or an error. A precursor is a line logged shortly before the onset of the incident.
  */
 
 import { distinct, firstOfEach } from '#common/collections';
@@ -21,7 +22,10 @@ import type { PageRow } from './page-rows.ts';
 import type { RowWriter } from './row-writer.ts';
 import { precedingLines } from './single-records.ts';
 
-/** Further rows of a sort seldom add anything. Those of complaints are counted instead. */
+/**
+ * The most rows of each sort, since further ones seldom add anything. Complaints without a row are counted
+ * instead.
+ */
 const MOST = {
   precursors: 5,
   earlyEnds: 2,
@@ -41,13 +45,14 @@ interface RecordRows {
   /** Every kind of error, the rare lines near the onset, and the last lines of the logs that end early. */
   readonly first: PageRow[];
   readonly further: PageRow[];
-  /** Those that only a caller who chose the size gets. */
+  /** The rows that are shown only if the caller set `max_bytes`. */
   readonly minor: PageRow[];
 }
 
 export function recordRows(diagnosis: Diagnosis, writer: RowWriter): RecordRows {
   const { run, changes, interest, incident } = diagnosis;
-  // The section Tests tells these. A record with further lines may say more.
+  // A test runner's lines are left to the section Tests, unless a record has further lines, which may say
+  // more.
   const untold = changes.filter(
     (change) => run.table.formOf(firstRow(change)).hasRest || !change.rows.every(diagnosis.tests.isOfRunner),
   );
@@ -129,7 +134,10 @@ export function additionsToWhole(diagnosis: Diagnosis, writer: RowWriter): PageR
   return [...precursorRows(diagnosis, telling.slice(0, 1), writer), ...measureRows(diagnosis, writer)];
 }
 
-/** One of each kind: the nearest of each node, and then the others, so that a talkative node hides none. */
+/**
+ * One precursor of each kind. The first of each node comes before the others, so that a talkative node hides
+ * no other node.
+ */
 function ofEachNodeFirst(run: Run, precursors: readonly Precursor[]): Precursor[] {
   const varied = firstOfEach(precursors, (precursor) => run.kindOf(firstRow(precursor)), 1);
   return distinct(

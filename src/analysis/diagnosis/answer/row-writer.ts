@@ -1,6 +1,8 @@
 /**
  * Writes the text of the rows that quote log records. A row takes its count, times and nodes from a single
- * list of records, so that these agree with each other.
+ * list of records, so that these agree with each other. A kind is a group of similar records, and a fold is a
+ * kind with other kinds that share its row. A precursor is a line logged shortly before the onset of the
+ * incident. A stop is a regular line that ceases, and a shift is a logged number that moves.
  */
 
 import { distinct } from '#common/collections';
@@ -109,7 +111,10 @@ export class RowWriter {
     return this.#records(rows, this.quote(row) + others + this.#folded(fold), note, row);
   }
 
-  /** Of all records of the kind if a value of `rows` is new, since the earlier ones show what it replaced. */
+  /**
+   * Counts the values of a varying word. All records of the kind are counted if a value in `rows` is new,
+   * since the earlier records show what it replaced.
+   */
   #splitByWord(log: KindLog, rows: Rows): WordSplit | undefined {
     const [run, onsetMs] = [this.#run, this.#onsetMs];
     if (log.rows.length < 2 || recordsOf(run, log.rows) > log.rows.length) return undefined;

@@ -1,4 +1,7 @@
-/** The severity of a whole run, for a caller that acts on it. */
+/**
+ * Gives a whole run one severity, for a caller that acts on it, such as a CI job. A finding is a problem that
+ * fits a failure pattern, and an episode is errors and warnings that begin together.
+ */
 
 import { SEVERITIES, type Severity } from '#catalog/patterns/categories';
 import { sumBy } from '#common/counting';
@@ -8,12 +11,16 @@ import type { Episode } from '../changes/episodes.ts';
 import type { Incident } from '../problems/incident.ts';
 import type { Diagnosis } from './diagnosis.ts';
 
-/** An incident is an outage from this harm of its failure, or from this many errors. */
+/**
+ * An incident has the severity high if its failure's harm (0 to 1) reaches 0.7, or if an episode has 20 error
+ * records.
+ */
 const OUTAGE = { harm: 0.7, errors: 20 };
 
 /**
- * That of the worst finding, or of the incident if that is worse: an outage counts although it has no name.
- * @param earlier the findings of a run that it was compared with. Only what is new since then counts.
+ * The severity of the worst finding, or of the incident if that is worse: an outage counts even without a
+ * pattern.
+ * @param earlier the findings of a run that this run was compared with. Only what is new since then counts.
  */
 export function severityOfRun(
   { findings, incident, episodes, verification }: Diagnosis,

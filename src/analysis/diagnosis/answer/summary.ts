@@ -1,4 +1,4 @@
-/** The counts of what was read, by format and by node. */
+/** Builds the field `summary` of an answer: the counts of what was read, by format and by node. */
 
 import { sumBy } from '#common/counting';
 import type { Period } from '#common/interval';

@@ -1,4 +1,8 @@
-/** The sentences that open an answer: what fails, where, since when and how much. */
+/**
+ * Writes the verdict, the sentences that open an answer: what fails, where, since when and how much. The
+ * incident is the run's main trouble. It has a failure (a fact, such as a crash), an episode (errors and
+ * warnings that begin together), or both. An episode's lead is its most telling kind of line.
+ */
 
 import { firstOfEach } from '#common/collections';
 import { sumBy } from '#common/counting';
@@ -39,7 +43,7 @@ import { describeDoubts, describeFirstFailure, describePassed, hasFailedTests } 
 import { during } from './sentences/wording.ts';
 import { typicalRow } from './value-split.ts';
 
-/** The page has the whole quote a few rows further down. */
+/** Quotes in the verdict are short, since the page has the whole quote further down. */
 const QUOTE_CHARS = { first: 200, further: 140 };
 /** A third sentence is added only within this length. */
 const MAX_INCIDENT_CHARS = 400;
@@ -54,7 +58,10 @@ const SAME_MOMENT_MS = 1_000;
  */
 const MIN_QUIET_MS = 10_000;
 
-/** It has the words "root cause" only if it names one, so a quoted line that has them loses their blank. */
+/**
+ * The verdict has the words "root cause" only if it confirms a root cause. Otherwise they become
+ * "root…cause", even in a quote.
+ */
 export function verdictOf(diagnosis: Diagnosis, writer: RowWriter): string {
   const verdict = describeRun(diagnosis, writer);
   const isNamed = diagnosis.findings.some(({ confirmed }) => confirmed);
@@ -225,7 +232,10 @@ function isSlowness({ fact }: Problem): boolean {
   return (fact.type === 'peers' || fact.type === 'request-change') && fact.difference.times !== undefined;
 }
 
-/** The sentence about a node's end has the reports about it too, so it replaces theirs. */
+/**
+ * Replaces a loss (reports that a node is unreachable) by that node's downtime, whose sentence includes those
+ * reports.
+ */
 function withDowntime(subject: Subject, problems: readonly Problem[]): Subject {
   const loss = 'fact' in subject && subject.fact.type === 'loss' && subject.fact.loss;
   const isItsEnd = ({ fact }: Problem): boolean => fact.type === 'downtime' && fact.downtime.loss === loss;
@@ -284,6 +294,7 @@ function describeQuiet(run: Run, rows: Rows): string {
   if (period === undefined || rows.length < 2 || !run.isWhole || run.omitted.records > 0) return '';
   const endMs = endAfter(run, rows);
   const quietMs = endMs - period.endMs;
+  // Every writer must have logged in the last quarter of the quiet time, or it may simply be down.
   const wentOn = nodesOf(run, rows).every((node) => endMs - (node.period?.endMs ?? 0) < quietMs / 4);
   const isLong = quietMs >= Math.max(MIN_QUIET_MS, lengthOf(period) / 2);
   return wentOn && isLong ? `; none in the last ${duration(quietMs)}` : '';

@@ -1,4 +1,7 @@
-/** What the runs of agents in the spans did, and what went wrong with their calls. */
+/**
+ * Turns the spans of AI agents into facts: how much work the agents did, and what went wrong with their
+ * calls.
+ */
 
 import { distinct } from '#common/collections';
 import { sumBy } from '#common/counting';

@@ -14,7 +14,10 @@ import { problemRows } from '../../requests/table/problem-rows.ts';
 import { requestMaker } from '../run/request-lines.ts';
 import type { KindLog, Run } from '../run/run.ts';
 
-/** Each line has to be parsed, so beyond 4,000 lines the most frequent kinds of line are left out. */
+/**
+ * Each line has to be parsed, so beyond 4,000 lines the most frequent kinds (groups of similar lines) are
+ * left out.
+ */
 const MAX_LINES = 4_000;
 /** A kind with 19 lines or fewer cannot show a change. */
 const MIN_LINES = 20;

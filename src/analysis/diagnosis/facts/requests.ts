@@ -1,4 +1,8 @@
-/** Which requests failed or were slow, where and for whom, from spans and from request lines. */
+/**
+ * Finds which requests failed or were slow, where and for whom. The sources are spans and request lines,
+ * which are log lines such as those of an access log. The results are facts, which the answer shows, and
+ * deviations, by which suspects are ranked. Harm, from 0 to 1, says how bad a difference is.
+ */
 
 import { firstOfEach } from '#common/collections';
 import { sumBy } from '#common/counting';
@@ -30,10 +34,13 @@ export type RequestFact = FactBase &
     | {
         readonly type: 'requests';
         readonly problem: RequestProblem;
-        /** Whether most of them belong to a start-up, a teardown or a planned restart, or are a follower's rejections. */
+        /**
+         * Whether most of the requests belong to a start-up, a teardown or a planned restart, or are a
+         * follower's rejections.
+         */
         readonly isExpected: boolean;
       }
-    /** A difference that is no bad request, such as a missing call. */
+    /** A difference other than failed or slow requests, such as a missing call. */
     | { readonly type: 'request-change'; readonly difference: Difference }
     /** A node or a group that stands far apart from its peers. */
     | { readonly type: 'peers'; readonly difference: Difference }
@@ -73,7 +80,7 @@ interface RequestContext {
 const NOTHING: Found = { facts: [], deviations: [] };
 /** The requests that were read are still tested for up to 3 s after the time budget ends. */
 const GRACE_MS = 3_000;
-/** A difference that is no bad request is stated from this harm on. */
+/** A difference other than failed or slow requests is reported from this harm on. */
 const NOTABLE = 0.2;
 /**
  * The phases (such as start-up) of 50 evenly spaced bad requests decide whether the bad requests were to be
@@ -181,7 +188,7 @@ function observeLines(
     return { problem: { ...counted, baseline }, isExpected };
   });
   const told = [...known, ...found.map(({ problem }) => problem)];
-  // The spans of a service show the same.
+  // A service with spans is left out, because its spans show the same differences.
   const apart = (hasTime() ? linePeerRows(lines, told) : []).filter(({ service }) => !traced.has(service));
   const deviations = found.flatMap(({ problem, isExpected }) => {
     const isNews = !traced.has(problem.service) || problem.apart?.role === 'instance';

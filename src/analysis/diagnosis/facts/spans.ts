@@ -1,4 +1,8 @@
-/** The errors of spans that no log line tells, and the nodes whose spans are missing. */
+/**
+ * Finds the errors of spans that the logs do not already report, and silent nodes, whose spans are missing. A
+ * phase is a time in which errors are expected, such as start-up. A complaint is a log line that is a warning
+ * or worse.
+ */
 
 import { distinct, memoize } from '#common/collections';
 import { once } from '#common/once';
@@ -21,9 +25,12 @@ export interface FailedSpansFact extends FactBase, Omit<FailedSpans, 'passedTo'>
   readonly type: 'failed-spans';
   /** The other nodes on which spans fail with the same error. */
   readonly passedTo: readonly string[];
-  /** Set if they all belong to a start, a stop or the like. */
+  /** Set if the first and the last of the spans lie in the same phase, such as start-up. */
   readonly phase: Phase | undefined;
-  /** Whether their harm is counted elsewhere: by a problem of requests, or by an error line in each of their traces. */
+  /**
+   * Whether the harm of these spans is counted elsewhere: by a problem of requests, or by an error line in
+   * each of their traces.
+   */
   readonly isCounted: boolean;
   /** The number of all traces. */
   readonly traces: number;
@@ -33,7 +40,7 @@ export interface FailedSpansFact extends FactBase, Omit<FailedSpans, 'passedTo'>
 
 export interface SilentNodeFact extends FactBase, SilentNode {
   readonly type: 'silent-node';
-  /** Whether errors that are not to be expected point to it. */
+  /** Whether unexpected errors point to the node. */
   readonly isFailing: boolean;
 }
 
@@ -47,7 +54,10 @@ export interface SpanContext {
   phaseOf(row: number): Phase | undefined;
 }
 
-/** Only so many kinds of failed spans are compared with so many kinds of lines. */
+/**
+ * To bound the time, 100 kinds of failed spans are compared with 500 kinds of lines, by 300 characters of the
+ * span's message.
+ */
 const MAX_COMPARED = { spans: 100, lines: 500, chars: 300 };
 const MAX_SILENT = 5;
 /** A span takes its phase, such as start-up, from a log line of its service within 2 s. */
@@ -113,7 +123,10 @@ export function observeSpanErrors(context: SpanContext): (FailedSpansFact | Sile
   return [...kinds.filter((kind, i) => i >= MAX_COMPARED.spans || !isLogged(kind)), ...silent];
 }
 
-/** The phase in which the logs of their service are at the first and the last of some spans. */
+/**
+ * The phase that the logs of the spans' service are in at both the first and the last span, if it is the
+ * same.
+ */
 function phaseOfSpans({ run, phaseOf }: SpanContext, spans: readonly Request[]): Phase | undefined {
   const [first, last] = [spans[0], spans.at(-1)].map((span) => {
     const logs = run.nodes.filter(
@@ -133,8 +146,9 @@ function phaseOfSpans({ run, phaseOf }: SpanContext, spans: readonly Request[]):
 }
 
 /**
- * Tells whether the complaints of their service say the same as some spans: they have the message, about as often. Spans
- * without a message add nothing to an error that is logged in each of their traces.
+ * Returns a test for whether the logs already report some failed spans: their service logged the same message
+ * at least as often as there are traces with such a span. Spans without a message count as reported if each
+ * of their traces has an error line.
  */
 function loggedTest(run: Run, hasErrorLine: (span: Request) => boolean): (kind: FailedSpansFact) => boolean {
   const familyOf = memoize((node: string) => familyOfName(serviceOfNode(run.loaded, node)));

@@ -1,4 +1,8 @@
-/** What the test runners and CI jobs among the inputs reported. */
+/**
+ * Turns the output of test runners and CI jobs among the inputs into facts: totals, failed tests and flaky
+ * tests. A log and a report (a document such as JUnit XML) often describe the same tests, so duplicates are
+ * merged.
+ */
 
 import {
   COUNTS,
@@ -43,9 +47,9 @@ export interface TestFacts extends Observations<TestFact> {
   readonly found: FoundTests['found'];
   /** The names of the files with results. */
   readonly files: ReadonlySet<string>;
-  /** Those that are documents and no logs. */
+  /** The names of the files that are reports and not logs. */
   readonly reports: ReadonlySet<string>;
-  /** Whether a runner wrote a row, so that the facts tell what it says. */
+  /** Whether a test runner wrote a row, in which case these facts already cover it. */
   isOfRunner(row: number): boolean;
   /** Whether a row is output of tests that all passed. */
   hasPassed(row: number): boolean;
@@ -84,7 +88,10 @@ export async function observeTests({ table, access, aside }: Run): Promise<TestF
 
 type Found = FoundTests['found'];
 
-/** One for each runner. A report whose counts are those of another runner's output is only named there. */
+/**
+ * The totals of each runner. A report with the same counts as earlier totals is only named in their
+ * `reports`.
+ */
 function totalsOf({ found, reports }: FoundTests): TestTotals[] {
   const told = found.filter(({ results }) => hasTests(results) || results.failures.length === 0);
   const isReport = ({ file }: Found[number]): number => Number(reports.has(file.log.name));
@@ -107,8 +114,9 @@ function totalsOf({ found, reports }: FoundTests): TestTotals[] {
 }
 
 /**
- * The earliest first. A run comes after the tests and a job after all, since each fails because they do. Equal failures
- * are one, and so are those that a report and a log word differently.
+ * Lists failures, the earliest first. The failure of a whole command comes after those of tests, and that of
+ * a CI job last, since both follow from failed tests. Equal failures are merged, also if a report and a log
+ * word them differently.
  */
 function failuresOf(read: FoundTests, list: 'failures' | 'flakes'): Omit<FailedTest, 'type'>[] {
   const keyOf = testKeysOf([read]);

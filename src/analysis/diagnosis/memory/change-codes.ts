@@ -1,4 +1,8 @@
-/** The failure codes that a fingerprint stores with a line. */
+/**
+ * Reads the failure codes, such as HTTP statuses and exit codes, that a fingerprint stores with a log line. A
+ * fingerprint is what a memory keeps to recognize an incident. Its templates hide numbers, so only the codes
+ * tell `exit 137` from `exit 1`.
+ */
 
 import { distinct, memoize } from '#common/collections';
 import type { LogEvent } from '#formats/logs/event';
@@ -9,7 +13,10 @@ import { recordBody } from '#telemetry/table/record-body';
 import type { Change } from '../changes/change.ts';
 import type { Run } from '../run/run.ts';
 
-/** So many records of a line are read. If most of them differ, the number is an id. */
+/**
+ * About this many records of a line are sampled. With more than `MAX_CODES` distinct values, the number is
+ * taken for an id.
+ */
 const SAMPLES = 2 * MAX_CODES;
 const ANY_STATUS = '500';
 const MAX_READ_CHARS = 100_000;

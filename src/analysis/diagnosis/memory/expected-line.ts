@@ -1,4 +1,8 @@
-/** Whether a record is what an entry of a memory's `expected` describes. */
+/**
+ * Decides whether a log record matches an entry of a memory's `expected`, the list of lines known to be
+ * harmless. The words must match, and so must any codes and peers that the entry names: an expected 404 does
+ * not excuse a 500.
+ */
 
 import { constantWords } from '#formats/logs/templates/fingerprint';
 import { WILDCARD } from '#formats/logs/templates/message-form';
@@ -26,7 +30,7 @@ const NAMED_PEER =
   /\b(?:to|from|reach|peer|host|node|server|broker|replica|upstream)[ =:"']{1,4}([a-z][a-z_.-]{0,60}\d{1,3})(?!\w|:\d)/gi;
 const URL_HOST = /:\/\/([a-z][\w.-]{0,100})(?![\w.:-])/gi;
 const SOURCE_FILE = /\.(?:go|java|py|js|ts|rs|rb|cc?|cpp|kt|scala|cs|erl|ex)$/;
-/** From here on a port is chosen anew for each connection. */
+/** From this number on, a port is chosen anew for each connection. */
 const FIRST_CLIENT_PORT = 32_768;
 
 /** @param text a message, a part of one, a template or a whole line */

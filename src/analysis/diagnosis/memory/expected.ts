@@ -1,4 +1,8 @@
-/** Separates the complaints that memories call harmless from the others. */
+/**
+ * Separates the complaints (warnings and errors) that memories call harmless from the others. A memory is a
+ * stored note on an investigation, and a kind is a group of similar records. An expected line that rises
+ * sharply is still reported.
+ */
 
 import { distinct } from '#common/collections';
 import { sumBy } from '#common/counting';

@@ -1,4 +1,7 @@
-/** What later calls need of an analysis. Once it is settled, it must not refer to the table, which is far larger. */
+/**
+ * What later calls need of an analysis. After `settle`, a kept analysis must not refer to the table of log
+ * records, which is far larger. A memory is a stored note on an investigation.
+ */
 
 import type { Severity } from '#catalog/patterns/categories';
 import type { RecalledMemory } from '#common/answer-fields';
@@ -16,20 +19,23 @@ import type { FindingRow } from '../answer-schema.ts';
 export interface KeptAnalysis extends AnalyzedFiles {
   readonly verdict: string;
   readonly page: string;
-  /** All of them, the likeliest root cause first. */
+  /** All findings, the likeliest root cause first. */
   readonly findings: readonly FindingRow[];
-  /** The worst harm that it shows. Compared with an earlier run, the worst that is new. */
+  /** The worst harm that the analysis shows. Compared with an earlier run, the worst that is new. */
   readonly severity: Severity | undefined;
-  /** Whether it is of a recording whose command failed or was killed. */
+  /** Whether the analysis is of a recording whose command failed or was killed. */
   readonly hasFailedCommand: boolean;
-  /** Whether it read nothing that could show a failure. */
+  /** Whether the analysis read nothing that could show a failure. */
   readonly isEmpty: boolean;
   readonly hasIncident: boolean;
   /** Why the result is partial, as clauses. */
   readonly gaps: readonly string[];
   /** Whether the problem of an earlier run is `gone` or `not seen again`. */
   readonly isProblemAbsent: boolean;
-  /** What a memory that is linked to it can store. If a fix left no incident, it is that of the earlier run. */
+  /**
+   * The fingerprint that a memory linked to this analysis can store. If a fix left no incident, it is the
+   * earlier run's.
+   */
   readonly recognition: () => Recognition;
   readonly asBaseline: () => StoredBaseline;
   /** For a rebuilt analysis: how it may differ from the original. */

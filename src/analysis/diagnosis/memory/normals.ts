@@ -1,4 +1,8 @@
-/** Applies what memories say is normal for the system that is analyzed: its baseline, and the lines that are expected. */
+/**
+ * Applies what memories (notes on past investigations) say is normal for the analyzed system: a stored
+ * baseline, which summarizes a healthy run, and warnings or errors that are expected. A system is recognized
+ * by its usual templates, which are the ordinary lines that it logs from the start.
+ */
 
 import { distinct, maxBy, memoize } from '#common/collections';
 import { sumBy } from '#common/counting';

@@ -1,4 +1,9 @@
-/** What identifies the incident and the system of an analysis, without times, ids or host names. */
+/**
+ * Extracts what identifies an analysis, so that it can be stored in a memory (a note on a past investigation)
+ * or compared with one. The result holds fingerprints: weighted templates of the incident's log lines,
+ * without times, ids or host names. A kind is a group of similar records, and a change says how a kind
+ * behaves over time. A complaint is a warning or worse, and an episode is complaints that begin together.
+ */
 
 import { isTypicalEffect } from '#catalog/signals/effects';
 import { distinct, firstOfEach } from '#common/collections';
@@ -39,18 +44,21 @@ import { allTemplates, detailOf, nodeDigest, usualTemplates } from './templates.
 
 type FingerprintLine = Fingerprint['incident'][number];
 
-/** Besides the incident, so many other episodes of errors may be the one that a memory is about. */
+/**
+ * Besides the incident, two other episodes of errors are fingerprinted, since a memory may be about one of
+ * them.
+ */
 const OTHER_EPISODES = 2;
 const MAX_CHANGES = 200;
 /** The most complaints whose text is looked for in memories. */
 const MAX_QUOTED = 8;
 const MAX_LINE_CHARS = 240;
 const MAX_RECORD_CHARS = 4_000;
-/** So few records do not show what is routine. */
+/** An input of at most this many records does not show what is routine. */
 const MAX_EXCERPT_RECORDS = 30;
 /** Stored fingerprints have the same scale. A complaint weighs about its error score. */
 const WEIGHT = { ordinary: 0.5, measure: 1, node: 1.3, rise: 2, brokenWork: 3, max: 4 };
-/** That of the lines of objects and dumps, which have no kind. */
+/** The role of the lines of objects and dumps, which have no kind. */
 const NO_ROLE: LineRole = { isComplaint: false, isEffect: false };
 const NAME = /[\p{L}\p{N}][\p{L}\p{N}_.-]{0,200}/gu;
 
@@ -64,7 +72,10 @@ const NODE_EVENTS: Record<Downtime['type'], string> = {
 const DEVIATIONS: Partial<Record<Anomaly['type'], string>> = { repeated: 'twice', looping: 'repeating' };
 
 interface RecognitionOptions {
-  /** Whether it will be compared with memories. Only that needs the records and codes of lines outside the incidents, which are many. */
+  /**
+   * Whether the result will be compared with memories. Only that needs the many records and codes of lines
+   * outside the incidents.
+   */
   readonly isCompared?: boolean;
   /** Given for the earlier run of a verification: the changes of the later run. */
   readonly remaining?: readonly Change[];
@@ -205,8 +216,9 @@ function isKnownByOthers({ incident }: Judged): boolean {
 }
 
 /**
- * Adds its codes to the line of a complaint: those that it knows, or else those that it `reads` in the records. Kinds
- * with the same words are one line, in which the usual ones count last.
+ * Returns a function that adds failure codes, such as `503`, to a complaint's line. With `reads` it parses
+ * records for them, and otherwise uses only codes already read. Among kinds with the same words, background
+ * kinds count only if there are no others.
  */
 function codeReader({ run, changes }: Judged): (line: FingerprintLine, reads: boolean) => FingerprintLine {
   const byWords = Map.groupBy(changes.filter(isComplaint), ({ log }) => constantWords(textOf(log)).join());
@@ -236,6 +248,7 @@ function textOf({ kind }: KindLog): string {
 
 function lineOfChange(change: Change): FingerprintLine {
   const { log, rows } = change;
+  // The count adds up to 1: 0.5 for 10 records, and 1 for 100 or more.
   const volume = Math.min(1, Math.log10(rows.length) / 2);
   const weight = Math.min(WEIGHT.max, (isComplaint(change) ? log.errorScore : WEIGHT.ordinary) + volume);
   return { change: 'logged', template: textOf(log), weight: Math.round(10 * weight) / 10 };

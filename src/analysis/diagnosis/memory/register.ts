@@ -1,4 +1,7 @@
-/** Gives an analysis the id by which later calls find it: in this process, and for files on disk in any. */
+/**
+ * Gives an analysis the id by which later calls find it. If its files are on disk, the call is also saved in
+ * the cache, so that another process can rebuild the analysis.
+ */
 
 import { randomBytes } from 'node:crypto';
 import type { RunContext } from '#common/run-context';
@@ -19,7 +22,7 @@ interface Analyzed {
   /** The time in question, in absolute terms. */
   readonly range: TimeRange;
   readonly inputs: Inputs;
-  /** Of the files before they were read. Undefined for pasted text and pipes. */
+  /** The versions of the files before they were read. Undefined for pasted text and pipes. */
   readonly versions: FileVersions | undefined;
 }
 

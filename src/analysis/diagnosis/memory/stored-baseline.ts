@@ -1,4 +1,8 @@
-/** A healthy run as a memory stores it, and the comparison of a later run with that. */
+/**
+ * Summarizes a healthy run as a baseline that a memory can store: the count of each kind of log line, and
+ * quantiles of logged durations. It also compares a later run with that summary, when the healthy logs
+ * themselves are not at hand.
+ */
 
 import { maxBy, memoize } from '#common/collections';
 import { sumBy } from '#common/counting';
@@ -29,11 +33,11 @@ type StoredLine = StoredBaseline['lines'][number];
 
 /** Every analysis may become a baseline, so only the durations in its most frequent forms are read. */
 const TIMED_FORMS = 100;
-/** The quantiles are of so many evenly chosen records. */
+/** The quantiles are computed from up to 1,000 evenly spaced records. */
 const SAMPLED_RECORDS = 1_000;
-/** A line is missed only if the healthy run has it this often. */
+/** A line is reported as missing only if the healthy run logged it this often. */
 const MIN_MISSED = 15;
-/** Shorter durations double by chance. */
+/** A duration must grow by at least 10 ms, since shorter durations double by chance. */
 const MIN_DELAY_MS = 10;
 /** Stored errors may be cut, so only their first words are compared. */
 const ERROR_WORDS = 6;

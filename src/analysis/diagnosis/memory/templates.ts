@@ -1,4 +1,8 @@
-/** The kinds of a run in the words of stored fingerprints and baselines. */
+/**
+ * Describes a run as memories (notes on past investigations) store it: by the templates of its kinds, and by
+ * digests of its nodes. A kind is a group of similar log records, and its template is their text with `<*>`
+ * for variable words.
+ */
 
 import { hash } from 'node:crypto';
 import { distinct } from '#common/collections';
@@ -20,7 +24,7 @@ export function errorOf({ template, exception, cause = exception }: Kind): strin
     : undefined;
 }
 
-/** Its error and its status: `TimeoutException: <*> code=503`. Empty if it has neither. */
+/** A kind's error and status: `TimeoutException: <*> code=503`. Empty if it has neither. */
 export function detailOf(kind: Kind): string {
   const code = kind.status ?? kind.outcome;
   return [errorOf(kind), code && `code=${code}`].filter(Boolean).join(' ');

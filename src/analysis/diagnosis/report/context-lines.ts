@@ -1,4 +1,7 @@
-/** Reads the lines around those that a report quotes, and makes a detail of each. */
+/**
+ * Reads the log lines around each line that a report quotes. They become a detail: a dialog that opens from a
+ * link in the HTML report.
+ */
 
 import type { RunContext } from '#common/run-context';
 import { quoteEvidence } from '#common/safety/quote-line';

@@ -1,4 +1,7 @@
-/** What all parts of a report are made from. */
+/**
+ * Defines `ReportDraft`, the data from which all parts of a postmortem report are built, and the helpers that
+ * they share.
+ */
 
 import { duration } from '#common/format-numbers';
 import { listAndCount } from '#common/shorten';

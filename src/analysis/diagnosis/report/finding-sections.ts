@@ -1,4 +1,7 @@
-/** What a report says about findings: their impact, their evidence, and what to do about them. */
+/**
+ * Builds the parts of a report about findings (problems that fit a failure pattern): their impact, their
+ * evidence, and what to do about them. A lead is a possible root cause that is not confirmed.
+ */
 
 import { countedOf } from '#common/plural';
 import { inPlainTerms } from '#common/safety/command-line';

@@ -1,4 +1,8 @@
-/** The lanes of a timeline: the state of each node over time, and how much it logged. */
+/**
+ * Computes the lanes of a report's timeline chart. A lane shows one node: its state over time, and how much
+ * it logged. A view is a period that the chart can show. A lifetime is the records of one process, and a
+ * tenure is the time in which a node led.
+ */
 
 import { overlap, type Period } from '#common/interval';
 import { rowsWithin } from '#common/time-order';

@@ -1,4 +1,7 @@
-/** The picture of the system in a report, with the suspects and those who suffer marked. */
+/**
+ * Builds the report's map of services and their calls. It marks the suspects, and the services that suffer
+ * (fail only because of the first suspect).
+ */
 
 import { distinct, firstOfEach } from '#common/collections';
 import { type MapLink, placeServices } from '#reports/map-layout';
@@ -59,6 +62,8 @@ export function mapFigure(
   const unlinked = suffering.flatMap((from): Edge | [] =>
     suspect === undefined || reaching.has(from) ? [] : { from, to: suspect, kind: 'depends on' },
   );
+  // Only `MAX_EDGES` links are drawn. A link of the first suspect (3) outranks one between two other marked
+  // services (1 + 1).
   const nearness = ({ from, to }: MapLink): number =>
     [from, to].reduce((sum, name) => sum + (first.includes(name) ? 3 : roleOf(name) ? 1 : 0), 0);
   const all = firstOfEach(

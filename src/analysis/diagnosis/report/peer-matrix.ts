@@ -1,3 +1,8 @@
+/**
+ * Builds the report's table of connection problems, with a row for each node that logged one and a column for
+ * each peer.
+ */
+
 import { distinct } from '#common/collections';
 import type { Block, Inline } from '#reports/document';
 import type { ReportDraft } from './draft.ts';

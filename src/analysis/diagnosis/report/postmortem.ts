@@ -23,7 +23,7 @@ import { mapFigure } from './map-chart.ts';
 import { peerMatrix } from './peer-matrix.ts';
 import { describeChange, timelineCharts } from './timeline-chart.ts';
 
-/** Further rows are folded. */
+/** How many rows are shown at first. Further rows are in a collapsed block. */
 const OPEN = { events: 25, changes: 10 };
 const MAX_FACTS = 200;
 const MAX_PRECURSORS = 10;

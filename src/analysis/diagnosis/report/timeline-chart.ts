@@ -1,4 +1,8 @@
-/** Arranges the lanes, findings and changes of a diagnosis as charts. */
+/**
+ * Builds the timeline charts of a report. A lane is one node's row, a span marks the period of a finding (it
+ * is no span of a trace), a mark is a change in the log lines, and a view is a period that the chart can
+ * show.
+ */
 
 import { lengthOf, type Period } from '#common/interval';
 import { counted } from '#common/plural';

@@ -1,4 +1,4 @@
-/** The records of the time that `since` and `until` select. */
+/** Applies the time in question, which is the period that the arguments `since` and `until` select. */
 
 import { overlap } from '#common/interval';
 import { iso } from '#common/iso';

@@ -1,4 +1,7 @@
-/** Times as a page words them: to the second, in UTC, and with a date unless a time or a whole period is on the main day of the run. */
+/**
+ * Formats times for the answer: to the second, and in UTC. To save space, the date is left out on the main
+ * day of the run.
+ */
 
 import { clock } from '#common/format-numbers';
 import type { Period } from '#common/interval';

@@ -1,4 +1,8 @@
-/** How much a kind of line says that something is wrong, going by the line alone. */
+/**
+ * Computes the error score of a kind (a group of similar log lines): how strongly the line alone says that
+ * something is wrong. An info line has 0, a warning 1.5 and an error 2.5. A failure in the wording adds 0.5
+ * to 1.5, and an exception adds 1. A signal is what a phrase of the catalog states.
+ */
 
 import { loadCatalog } from '#catalog/patterns/load-catalog';
 import type { Signal } from '#catalog/patterns/names';
@@ -55,7 +59,7 @@ const NUMBERED_WORK =
 /** The work that an outcome belongs to is named within this many characters of it. */
 const CLAUSE_CHARS = 50;
 const FAILED_WORK: readonly Signal[] = ['request-failed', 'write-failed', 'retries-exhausted'];
-/** No level makes these routine, and no start or stop explains them. */
+/** These signals are serious at any log level, and no start or stop explains them. */
 export const ALWAYS_SERIOUS: readonly Signal[] = [
   'no-space',
   'disk-error',

@@ -1,4 +1,8 @@
-/** Which of the catalog's signals the records of a table state. The phrases are tried once for each variant of a form. */
+/**
+ * An index of the signals that log records state. A signal is the catalog's name for a statement, such as
+ * `connection-refused`, and is recognized by phrases. To save time, the phrases are tried once for each
+ * variant: the records that differ only in values that do not change what they report.
+ */
 
 import { loadCatalog } from '#catalog/patterns/load-catalog';
 import type { Signal } from '#catalog/patterns/names';

@@ -1,4 +1,8 @@
-/** The faults that the recorder injected, and what in a run is those faults themselves. */
+/**
+ * The faults that `dsdebug` itself injected into a recorded run, such as kills and partitions. Their direct
+ * effects, such as a refused connection to a killed service, are no bugs of the system, and the diagnosis
+ * leaves them out.
+ */
 
 import type { Signal } from '#catalog/patterns/names';
 import { memoizeWeakly } from '#common/collections';
@@ -21,7 +25,7 @@ interface Injections {
   readonly periods: readonly Injection[];
   /** Whether a record only reports a fault: a lost or refused connection in its time, a request that it left unanswered, or the note of a kill. */
   isReport(row: number): boolean;
-  /** Whether a service logged it between being killed and being ready again. */
+  /** Whether a service logged the row between being killed and being ready again. */
   isRestarting(row: number): boolean;
   /** Whether a node was killed at the beginning, at the end or in the middle of a period. */
   wasKilled(node: string | undefined, period: Period): boolean;

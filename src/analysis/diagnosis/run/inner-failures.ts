@@ -1,4 +1,8 @@
-/** The kind and the error score that a record has from a failure in one of its further lines. */
+/**
+ * Handles inner failures: a failure that is stated in a further line of a record and not in its first. A line
+ * without a header, such as the output of a crash, joins whichever record precedes it, so the record's kind
+ * (its group of similar records) and error score must come from that line.
+ */
 
 import type { Signal } from '#catalog/patterns/names';
 import { memoize } from '#common/collections';

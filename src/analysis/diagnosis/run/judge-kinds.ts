@@ -1,4 +1,9 @@
-/** Judges each variant of a form, and parts the records of a kind that are not equally serious. */
+/**
+ * Gives each kind of log line its error score, and splits a kind whose records are not equally serious, such
+ * as `failed=0` and `failed=450`. A kind is the records with one template, level and exception. An outcome is
+ * a value that reports success or failure, and a variant is the records of one form with the same outcomes. A
+ * line here is all variants with the same level and the same template up to the first outcome.
+ */
 
 import { Words } from '#catalog/signals/outcome-words';
 import { WEIGHTS } from '#catalog/signals/outcomes';
@@ -24,7 +29,7 @@ import { byInnerFailure, withInnerFailure } from './inner-failures.ts';
 import type { PlacedOutcome, SplitForms, Variant } from './variants.ts';
 
 export interface JudgedKind extends Judgment {
-  /** Those that make up its records. */
+  /** The variants that make up the kind's records. */
   readonly variants: readonly Variant[];
 }
 
@@ -43,7 +48,10 @@ interface Member {
   readonly worst: PlacedOutcome | undefined;
 }
 
-/** A value has set in if, at its later rate, the records before it would have had it this often: a chance of e^-7. */
+/**
+ * A bad value has an onset if, at its later rate, the records before it would have had it seven times. The
+ * chance of seeing none is then e^-7, about 0.001.
+ */
 const MIN_MISSED = 7;
 const MIN_REPEATS = 3;
 
@@ -140,7 +148,9 @@ function judgeOfLine(access: TableAccess, line: readonly Member[]): (member: Mem
   };
 }
 
-/** Whether some records of a line begin after so many others that chance does not explain it. */
+/**
+ * Whether the `odd` records begin only after more `usual` records than chance explains (see `MIN_MISSED`).
+ */
 function hasOnset(table: Table, usual: readonly Member[], odd: readonly Member[]): boolean {
   if (usual.length === 0) return false;
   const rows = mergeRows(

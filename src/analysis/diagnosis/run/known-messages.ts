@@ -1,6 +1,9 @@
 /**
- * Reads a JSON message once, although each level, status and layout that it comes with makes another form. The other
- * members of a record are read apart from it, once for each of their shapes.
+ * A cache that avoids matching the same JSON message against the catalog many times. Each level, status and
+ * layout that a message comes with makes another form (a group of records that differ only in their values).
+ * The message and the other JSON members are therefore read separately, once for each shape, which is a text
+ * without its values. A signal is what a phrase of the catalog states, and an outcome is a value that reports
+ * success or failure, such as `failed=3`.
  */
 
 import { catalogMatcher } from '#catalog/signals/catalog-matcher';

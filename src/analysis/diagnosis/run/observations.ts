@@ -1,4 +1,7 @@
-/** What the facts and the other sources of a diagnosis hand to its answer. */
+/**
+ * The types in which each source of a diagnosis (logs, spans, metrics, snapshots) returns its results. A fact
+ * is something that was logged or measured, such as a restart.
+ */
 
 import type { Period } from '#common/interval';
 import type { Difference, Measurement } from '../../requests/difference.ts';
@@ -6,7 +9,7 @@ import type { Place } from './run.ts';
 
 /** What every fact has. A fact is data: `problems` judges it, and `answer` words it. */
 export interface FactBase {
-  /** A line that shows it. */
+  /** A line that shows the fact. */
   readonly place: Place | undefined;
   /** From its first to its last sign. Undefined if it has no time. */
   readonly period: Period | undefined;
@@ -28,12 +31,15 @@ export type Deviation<Fact> = Difference | (Measurement & { readonly fact: Fact 
 
 /** What a source read, and what it could not. */
 export interface Coverage {
-  /** What it left unread or untested, as clauses. Any makes the result partial. */
+  /** What the source left unread or untested, as clauses. Any gap makes the result partial. */
   readonly gaps?: readonly string[];
   readonly warnings?: readonly string[];
-  /** Why it could not have found a failure, as a clause. It rules out an all-clear if there are no logs, or if it is about a dump. */
+  /**
+   * Why the source could not have found a failure, as a clause. It keeps the answer from calling the run
+   * healthy if there are no logs, or if it is about a dump.
+   */
   readonly blindSpot?: string;
-  /** What it read besides records, such as `{ spans: 1200 }`. */
+  /** What the source read besides records, such as `{ spans: 1200 }`. */
   readonly counts?: Partial<Record<'spans' | 'failedSpans' | 'series' | 'objects' | 'dumps', number>>;
 }
 

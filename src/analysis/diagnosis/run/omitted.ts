@@ -1,6 +1,8 @@
 /**
- * The records that a reduced capture only counts. The source gives their number by node, template and bucket of time.
- * They are assigned to the kinds of the template's examples, and taken as evenly spread within a bucket.
+ * The records that a reduced capture only counts. The source gives their number by node, template and bucket
+ * of time. They are assigned to the kinds of the template's examples, and taken as evenly spread within a
+ * bucket. A capture is logs fetched from a source such as Loki. It is reduced if it keeps only examples of
+ * frequent lines. A kind is a group of similar records, and a row is a record that was kept.
  */
 
 import { partitionPoint } from '#common/binary-search';

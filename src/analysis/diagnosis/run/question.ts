@@ -1,3 +1,7 @@
+/**
+ * The arguments that focus a diagnosis: the symptom, the time in question, and a healthy run to compare with.
+ */
+
 import type { Period } from '#common/interval';
 import type { RequestCounts } from '#telemetry/table/requests/request-counts';
 import type { Telemetry } from '#telemetry/telemetry';

@@ -1,4 +1,7 @@
-/** What the manifests of `dsdebug record` say about a run. */
+/**
+ * Reads what the manifests of `dsdebug record` say about the input: how the command and the services ended,
+ * and when they were started and stopped. A repeat is one run of a command that was recorded several times.
+ */
 
 import { dirname } from 'node:path';
 import { memoizeWeakly } from '#common/collections';
@@ -43,13 +46,13 @@ export function teardownsOf({ recordings }: Inputs): Period[] {
 
 /** Where a record lies in its recording. */
 interface Stages {
-  /** Whether a service logged it before the command was started. */
+  /** Whether a service logged the row before the command was started. */
   isPreparing(row: number): boolean;
-  /** Whether a service logged it after the command had started, so that it is no part of a start-up. */
+  /** Whether a service logged the row after the command had started, so that it is no part of a start-up. */
   isServing(row: number): boolean;
   /**
-   * Whether it comes after the recorder began to stop the processes. The log of a service that crashed has no teardown: its caller may have
-   * failed and exited before its last lines were read.
+   * Whether the row comes after the recorder began to stop the processes. The log of a service that crashed
+   * has no teardown: its caller may have failed and exited before its last lines were read.
    */
   isTeardown(row: number): boolean;
 }

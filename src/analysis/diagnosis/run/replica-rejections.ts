@@ -1,4 +1,7 @@
-/** Rejections that are part of a cluster's normal work, as when a follower refuses a write. */
+/**
+ * Recognizes rejected requests that are part of a cluster's normal work, as when a follower refuses a write
+ * and the leader accepts it. A group is the replicas of one service in a recording.
+ */
 
 import { partitionsOf } from '#formats/files/injected-partitions';
 import { shapeOf } from '#formats/logs/templates/shape';
@@ -6,8 +9,9 @@ import type { RequestColumn } from '#telemetry/table/requests/request-column';
 import type { Run } from './run.ts';
 
 /**
- * Whether replicas rejected some requests, and another of their group accepted one like each. After a
- * failure of the command that no partition may have caused, the rejections may be its reason.
+ * Whether, for each rejected request in `rows`, another replica of the same group accepted a similar request.
+ * False if the recorded command failed and no partition was injected, because the rejections may then be why
+ * it failed.
  */
 export function areAcceptedElsewhere(
   { loaded }: Run,

@@ -1,4 +1,9 @@
-/** All requests that the rows of the table log, by operation. */
+/**
+ * Collects request lines, which are log records of one request each, as in an access log. They are grouped by
+ * operation (a writer and a route) and converted to traces of one span, so that the tests for spans work on
+ * them. The wire is the traffic that the recorder captured, and a fold is a group of messages between
+ * replicas that repeat, or that a partition stopped.
+ */
 
 import { memoize } from '#common/collections';
 import { once } from '#common/once';

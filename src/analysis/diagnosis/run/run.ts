@@ -1,4 +1,9 @@
-/** The table as the stages of a diagnosis read it: its rows by kind and by node, each in time order. */
+/**
+ * A `Run` is the input under diagnosis, with the indexes that all stages use. A row is the index of a log
+ * record in the table. A form is the records that differ only in their values, and a kind groups the forms
+ * with one template, level and exception. A stream is the records of one writer in one file, and a node is
+ * the process or machine behind streams. Lists of rows are in time order.
+ */
 
 import { distinct, memoize, memoizeWeakly } from '#common/collections';
 import type { Period } from '#common/interval';
@@ -54,13 +59,13 @@ export interface Run {
   readonly rowsByForm: readonly Rows[];
   /** The id of each row's variant: the records of its form whose values are judged alike. */
   readonly variant: Uint32Array;
-  /** By that id. */
+  /** By the id of the variant. */
   readonly rowsByVariant: readonly Rows[];
-  /** Without the folded messages between replicas. */
+  /** Without the folded messages between replicas: those that repeat, or that a partition stopped. */
   readonly kinds: readonly KindLog[];
   readonly nodes: readonly NodeLog[];
   readonly signals: FormSignals;
-  /** What a reduced capture has only counts of. */
+  /** The records that a reduced capture (a fetch too large to keep whole) only counts. */
   readonly omitted: Omitted;
   /** Undefined if no record has a time. */
   readonly period: Period | undefined;
@@ -223,6 +228,7 @@ export function lastsToEnd(run: Run, rows: Rows): boolean {
   const quietMs = endAfter(run, rows) - period.endMs;
   return (
     lengthMs >= MIN_LASTING_MS &&
+    // The quiet time at the end is at most a quarter of the series' length, and at most three mean waits.
     quietMs <= Math.min(lengthMs / 4, (WAITS_UNTIL_OVER * lengthMs) / (rows.length - 1))
   );
 }

@@ -1,4 +1,7 @@
-/** Separates the records of logs from the rows that only queries read: the lines of dumps and objects. */
+/**
+ * Separates log records from the other rows of the table, which are the lines of thread dumps and cluster
+ * objects. Queries read those rows, but a diagnosis must not count them as log lines.
+ */
 
 import type { RunContext } from '#common/run-context';
 import type { LogFile } from '#formats/logs/event';
@@ -13,7 +16,10 @@ export interface Aside {
   readonly dumps: LoadedDumps;
   /** The names of the files that hold no log. */
   readonly files: ReadonlySet<string>;
-  /** The names of the files in which only dumps puzzled the parsers: those are most of the lines, and the rest mostly has levels. */
+  /**
+   * The names of the files whose unparsed lines are explained by dumps: dumps are over half of the lines, and
+   * at least half of the other records have a level.
+   */
   readonly understood: ReadonlySet<string>;
 }
 

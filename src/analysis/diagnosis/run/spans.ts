@@ -1,4 +1,7 @@
-/** The traces of a run and of its baseline. */
+/**
+ * Builds the traces of a run (the input under diagnosis) and of its baseline (a healthy run), for the tests
+ * of requests. Traces that begin during teardown, or that only waited for an injected fault, are left out.
+ */
 
 import { unionOf } from '#common/interval';
 import type { Trace } from '#telemetry/requests/request';
@@ -14,9 +17,9 @@ import { teardownsOf } from './recordings.ts';
 import type { Run } from './run.ts';
 
 export interface Spans {
-  /** Those of the run itself. */
+  /** The spans of the run, without the baseline. */
   readonly store: SpanStore;
-  /** Those of both runs, without conversations of agents. */
+  /** The traces of the run and the baseline, without conversations of agents. */
   readonly traces: readonly Trace[];
   /** The number of spans of the run itself. One that was exported twice or in parts counts once. */
   readonly count: number;

@@ -1,4 +1,8 @@
-/** The part of a run from which facts about nodes and work are drawn. */
+/**
+ * Narrows a run (the input under diagnosis) to what the programs themselves logged. The facts about nodes and
+ * work are drawn from this part, since the recorder's own lines would look like restarts, losses and repeated
+ * work.
+ */
 
 import { dirname } from 'node:path';
 import { memoize } from '#common/collections';
@@ -10,10 +14,9 @@ import { chosenRepeat, repeatsOf, stagesOf } from './recordings.ts';
 import type { KindLog, NodeLog, Run } from './run.ts';
 
 /**
- * What the programs themselves logged in one run: no messages on the wire, no test reports, and no reports of an
- * injected fault. The runs of a repeated command repeat their starts and ids, so the first that
- * failed stands for all, or else the first.
- * `kindOf` and `nodeOf` still take any row.
+ * What the programs themselves logged in one run: no messages on the wire, no test reports, and no reports of
+ * an injected fault. The runs of a repeated command repeat their starts and ids, so one run stands for all:
+ * the first that failed, or else the first. `kindOf` and `nodeOf` still take any row.
  */
 export function statementsOf(run: Run): Run {
   const { table } = run;

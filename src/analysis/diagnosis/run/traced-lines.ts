@@ -1,4 +1,7 @@
-/** The records that have trace ids, which show what each traced request logged. */
+/**
+ * Collects the log records that have trace ids, so that the tests of spans can see what each request logged.
+ * A kind is a group of similar records.
+ */
 
 import { findTraceIds } from '#formats/logs/fields/trace-ids';
 import { normalizeId } from '#telemetry/spans/span';
@@ -6,7 +9,7 @@ import { serviceOfNode } from '#telemetry/table/requests/request-column';
 import type { LoggedLine } from '../../requests/table/steps.ts';
 import type { KindLog, Run } from './run.ts';
 
-/** Each is parsed, so the most frequent kinds are left out if there are more. */
+/** Each record is parsed, so beyond this many the most frequent kinds are left out. */
 const MAX_LINES = 40_000;
 
 /** A kind is read in full or not at all, since a line that is missing would count as one that was not logged. */

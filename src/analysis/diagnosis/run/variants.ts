@@ -1,6 +1,9 @@
 /**
- * Splits the rows of each form by the values that decide what they report, such as `failed=0` and `failed=450`. The
- * values are taken from the table, and a record is parsed only for a combination that has not been seen.
+ * Splits the rows of each form by the values that decide what they report, such as `failed=0` and
+ * `failed=450`. The values are taken from the table, and a record is parsed only for a combination that has
+ * not been seen. A form is the records that differ only in their values, and a slot is the place of one
+ * value. An outcome is a value that reports success or failure. A signal is what a phrase of the catalog
+ * states.
  */
 
 import type { Signal } from '#catalog/patterns/names';
@@ -43,7 +46,7 @@ export interface SplitForms {
   readonly variants: readonly (Variant | undefined)[];
 }
 
-/** A value of a form that decides, and what counts of it. */
+/** A slot whose value decides the variant, and how its values are classed. */
 interface Decider {
   readonly position: number;
   readonly by: Outcome['type'] | 'duration';

@@ -1,4 +1,7 @@
-/** Words any fact, and says in which section of the page it stands. */
+/**
+ * Turns any fact (something logged or measured, such as a restart) into text, and gives its topic: the
+ * section of the page, the plain-text answer, in which it is listed.
+ */
 
 import { counted } from '#common/plural';
 import { quoteLine } from '#common/safety/quote-line';

@@ -1,4 +1,8 @@
-/** Words who reported whom: the reporters, the count, and the first and last time. */
+/**
+ * Describes lost connections: the reporters, the count, and the first and last time. A loss is a period in
+ * which other nodes, its reporters, logged that they could not reach a peer. A split is a partition into
+ * sides.
+ */
 
 import { distinct } from '#common/collections';
 import { sumBy } from '#common/counting';

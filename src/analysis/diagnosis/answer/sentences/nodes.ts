@@ -1,4 +1,8 @@
-/** Words what the nodes logged of their own starts, stops and silences, and who led. */
+/**
+ * Describes what nodes logged of their own starts, stops and silences, and who led. A lifetime is the records
+ * of one process, and a tenure is the time in which one node led. An overlap has two leaders, and a vacancy
+ * has none.
+ */
 
 import { duration } from '#common/format-numbers';
 import { lengthOf } from '#common/interval';

@@ -1,4 +1,7 @@
-/** Words the problems that rest on records alone. */
+/**
+ * Describes the problems whose only evidence is log records, such as an episode of errors or a flood of
+ * retries.
+ */
 
 import { counted } from '#common/plural';
 import { quoteLine } from '#common/safety/quote-line';

@@ -1,4 +1,7 @@
-/** Words the requests that failed, were rejected or were slow. */
+/**
+ * Describes requests that failed, were rejected or were slow, as a short sentence for the verdict and a
+ * fuller row for the page.
+ */
 
 import { duration, grouped } from '#common/format-numbers';
 import { counted } from '#common/plural';

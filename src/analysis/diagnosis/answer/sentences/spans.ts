@@ -1,4 +1,7 @@
-/** Words the spans that failed. */
+/**
+ * Describes a group of spans that failed with the same error, as a short sentence for the verdict and a
+ * fuller row for the page.
+ */
 
 import { distinct, soleItem } from '#common/collections';
 import { counted } from '#common/plural';
@@ -68,7 +71,10 @@ export function describeFailedSpans(run: Run, fact: FailedSpansFact): Wording {
   };
 }
 
-/** With the type of its exception, or else its gRPC status. */
+/**
+ * A span's error message with the type of its exception. Without a message, the gRPC status: a status below
+ * 100 is not HTTP.
+ */
 function messageOf({ message = '', status, attributes }: Request): string {
   const type = attributes.find(({ name }) => name === 'exception.type')?.value;
   if (message === '') return status > 0 && status < 100 ? `gRPC status ${status}` : '';

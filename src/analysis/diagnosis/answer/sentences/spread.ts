@@ -1,4 +1,7 @@
-/** Words errors that are spread over a whole run, with their share of the work. */
+/**
+ * Describes errors that are spread over a whole run. Such errors have no onset, so the answer gives their
+ * share of the work.
+ */
 
 import { maxBy } from '#common/collections';
 import { sumBy } from '#common/counting';
@@ -12,7 +15,10 @@ import { COMPLAINT } from '../../run/error-score.ts';
 import { nodesOf, type Run } from '../../run/run.ts';
 import { quoted } from './wording.ts';
 
-/** Records are spread over a run if they reach over this share of it, and no wait between them is longer than `gap`. */
+/**
+ * Four or more records are spread over a run if they span over 70% of it, and no wait between them exceeds
+ * 35% of it.
+ */
 const SPREAD = { reach: 0.7, gap: 0.35, records: 4 };
 /** An ordinary line with this likeness to an error, such as `job done` to `job failed`, is about the same work. */
 const MIN_LIKENESS = 0.25;

@@ -1,4 +1,4 @@
-/** Words the facts about metrics, agents and the processes of a recording. */
+/** Writes the sentences for facts about metrics, AI agents, and the processes of a recorded run. */
 
 import { soleItem, tally } from '#common/collections';
 import { sumBy } from '#common/counting';

@@ -1,4 +1,4 @@
-/** The sentences about tests and jobs. */
+/** Writes the sentences of an answer about test results and CI jobs: totals, failures and flaky tests. */
 
 import { hasRun, isOfCommand, type TestFailure } from '#catalog/tests/results';
 import { grouped } from '#common/format-numbers';

@@ -1,4 +1,7 @@
-/** What the sentences about facts have in common. */
+/**
+ * Helpers for describing facts. Each fact has two texts: a short sentence for the verdict, which opens an
+ * answer, and a row for the page, which is the answer as plain text.
+ */
 
 import type { Period } from '#common/interval';
 import { counted } from '#common/plural';
@@ -17,9 +20,11 @@ export interface Wording {
 }
 
 export const NAMES_SHOWN = 3;
-/** The page has the whole quote in a row. */
+/** The length of a quote in a sentence. The page has the whole quote in a row. */
 export const SHORT_QUOTE_CHARS = 140;
-/** With a second sentence, a verdict then has about 300 characters. */
+/**
+ * The length to which `plain` cuts a sentence, so that a verdict of two sentences has about 300 characters.
+ */
 const MAX_CHARS = 200;
 
 /** A row that is its own sentence. A long one loses its end, after a word. */

@@ -1,4 +1,7 @@
-/** Words what the checks of work found: counts, a time, and one real example. */
+/**
+ * Describes an anomaly that `facts/work` found by following ids through the logs, such as orders that stop or
+ * tasks with two owners. Each description has counts, a time, and one real example.
+ */
 
 import { duration } from '#common/format-numbers';
 import type { Period } from '#common/interval';

@@ -1,4 +1,7 @@
-/** Nodes whose clocks seem to be off, because they log the same events as others by a constant time earlier or later. */
+/**
+ * Finds nodes whose clocks seem to be off, because they log the same events as other nodes, but always
+ * earlier or later by the same time. A wrong clock makes the order of events across logs misleading.
+ */
 
 import { maxBy } from '#common/collections';
 import { lengthOf } from '#common/interval';
@@ -11,21 +14,23 @@ import type { Phases } from './phases.ts';
 
 /** This many records of the rarest kinds are read. */
 const MAX_RECORDS = 1_500;
-/** The news of an event takes less than the first to reach a node, and varies by less than the second. */
+/** The news of an event reaches a node in less than 2 s, and that delay varies by less than 0.5 s. */
 const [MIN_OFFSET_MS, TOLERANCE_MS] = [2_000, 500];
-/** The offset must show at this many moments, and at most of those that can show it. */
+/**
+ * The offset must show in three separate 5 s intervals, and in more than half of the node's shared events.
+ */
 const MIN_MOMENTS = 3;
 const MOMENT_MS = 5_000;
 const MAX_TOLD = 2;
 
 export interface ClockOffset extends FactBase {
   readonly type: 'clock-offset';
-  /** How much later than the others the node logged so many events. */
+  /** How much later than the other nodes this node logged, and how many events show that lag. */
   readonly lagMs: number;
   readonly events: number;
 }
 
-/** How much later than the other nodes one logged an event. */
+/** How much later than the other nodes a node logged one event. */
 interface Lag {
   readonly row: number;
   readonly lagMs: number;
@@ -46,7 +51,8 @@ export function findClockOffsets(run: Run, { phaseOf }: Phases): ClockOffset[] {
       nodeLags.filter((other) => Math.abs(other.lagMs - lagMs) <= TOLERANCE_MS);
     const [first, ...others] = maxBy(nodeLags.map(like), ({ length }) => length) ?? [];
     if (first === undefined || Math.abs(first.lagMs) < MIN_OFFSET_MS) return [];
-    // Two runs of one job also log the same events, one after the other.
+    // Two runs of one job also log the same events, one after the other, so a lag above half the log's length
+    // is no offset.
     const { period } = run.nodeOf(first.row);
     if (period === undefined || 2 * Math.abs(first.lagMs) > lengthOf(period)) return [];
     const agreeing = [first, ...others];

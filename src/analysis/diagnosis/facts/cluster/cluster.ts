@@ -1,4 +1,9 @@
-/** The facts about a cluster: what happened to its nodes, who led, and who lost whom. */
+/**
+ * Collects the facts about a cluster from its logs: what happened to its nodes, who led, and who lost whom. A
+ * lifetime is the records of one process. A downtime is an unplanned end, restart loop or silence of a node.
+ * A loss is a period in which other nodes could not reach a node, and a split is a partition into sides. A
+ * tenure is the time in which one node led, and a phase is a time in which errors are expected.
+ */
 
 import { distinct, maxBy } from '#common/collections';
 import type { Period } from '#common/interval';
@@ -28,9 +33,9 @@ export type ClusterFact =
   | ClockOffset
   | (FactBase & {
       readonly period: Period;
-    } /** Nodes that fall silent in the same seconds share one. They wait for the same thing. */ & (
+    } & (
         | { readonly type: 'downtime'; readonly downtime: Downtime }
-        /** They explain complaints that the page calls harmless. */
+        /** Planned restarts are listed because they explain the complaints that the answer calls harmless. */
         | { readonly type: 'planned-restarts'; readonly restarts: readonly Lifetime[] }
         /** `uninvolved` are the replicas that reported no loss, and were not lost. */
         | { readonly type: 'loss'; readonly loss: Loss; readonly uninvolved: readonly string[] }
@@ -56,7 +61,7 @@ export interface ClusterFacts extends Observations<ClusterFact> {
   phaseOf(row: number): Phase | undefined;
 }
 
-/** All pairs of losses are compared. */
+/** All pairs of losses are compared, so only this many become facts. */
 const MAX_LOSSES = 50;
 const TOO_MANY =
   'Not all complaints about connections were read, so links may have failed more often and for longer.';
@@ -106,6 +111,7 @@ export async function observeCluster(run: Run): Promise<ClusterFacts> {
 }
 
 function downtimeFacts(run: Run, downtimes: readonly Downtime[]): ClusterFact[] {
+  // Nodes that fall silent in the same seconds share one fact, since they probably wait for the same thing.
   const groups = Map.groupBy(
     downtimes.toSorted((a, b) => a.period.startMs - b.period.startMs),
     (downtime) =>
@@ -138,7 +144,7 @@ function plannedFacts(run: Run, phases: Phases): ClusterFact[] {
   ];
 }
 
-/** None if one node was cut off, since its loss says all. */
+/** There is no fact if only one node was cut off, since the fact about its loss says the same. */
 function splitFact(run: Run, split: Split): ClusterFact | [] {
   const { sides, losses, period } = split;
   const place = run.placeOf(losses[0]?.rows[0] ?? 0);

@@ -1,4 +1,8 @@
-/** Collects what each node says about its connection to each peer. */
+/**
+ * Collects what each node logs about its connection to each peer: complaints, such as `connection refused`,
+ * and returns, which say that the peer is reachable. `losses.ts` joins them into outages. A signal is the
+ * catalog's name for what a line states.
+ */
 
 import type { Signal } from '#catalog/patterns/names';
 import { memoize } from '#common/collections';
@@ -36,7 +40,7 @@ export interface Link {
   /** A node, or a server without a log as the input spells it. */
   readonly to: string;
   readonly complaints: Rows;
-  /** The records in which either says that it reaches the other. */
+  /** The records in which either of the two nodes says that it reaches the other. */
   readonly returns: Rows;
   /** False if later complaints may not have been read. */
   readonly isWhole: boolean;

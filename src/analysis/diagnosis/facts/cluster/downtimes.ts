@@ -1,4 +1,8 @@
-/** Finds the times in which a node was down or silent, and that nobody planned. */
+/**
+ * Finds the unplanned times in which a node was down or silent: an end of its process, a loop of restarts, or
+ * a gap in its log. A lifetime is the records of one process. A loss is a period in which other nodes
+ * complained that they could not reach the node, and confirms a downtime.
+ */
 
 import { tally } from '#common/collections';
 import { lengthOf, overlap, type Period, unionOf } from '#common/interval';
@@ -14,9 +18,9 @@ import { findSilences, type Silence } from './silences.ts';
 interface Common {
   readonly node: NodeLog;
   readonly period: Period;
-  /** The record that shows it best. */
+  /** The record that best shows the downtime. */
   readonly row: number;
-  /** What its peers said about it at that time. */
+  /** What the node's peers logged about it at that time. */
   readonly loss: Loss | undefined;
 }
 
@@ -25,12 +29,12 @@ export type Downtime = Common &
     | { readonly type: 'end'; readonly lifetime: Lifetime }
     /** Each of `lifetimes` was followed by another. */
     | { readonly type: 'loop'; readonly lifetimes: readonly Lifetime[] }
-    /** It logs exits, and no starts that the catalog knows, while it refuses connections. */
+    /** The node refuses connections and logs exits, but no start that the catalog recognizes. */
     | { readonly type: 'exits'; readonly count: number }
     | { readonly type: 'silence'; readonly silence: Silence }
   );
 
-/** Peers complain this much earlier, by their clocks, or later. */
+/** Clocks differ, so the complaints of peers may lie this far before or after a downtime. */
 const SLACK_MS = 5_000;
 /** A log that ends closer to the end of the input may just have been copied earlier. */
 const MIN_ABSENCE_MS = 8_000;
@@ -93,8 +97,9 @@ export function findDowntimes(
 }
 
 /**
- * Callers often know a node only by an address that it never logs. Its loss ends when the node returns, or its refusals
- * begin when the node ends.
+ * Finds the loss of an unknown address that fits a downtime, since callers often know a node only by an
+ * address that it never logs. The loss fits if it ends when the node returns or, for a node that stays down,
+ * if refusals begin when the node ends.
  */
 function lostAddress(
   { startMs, endMs }: Period,

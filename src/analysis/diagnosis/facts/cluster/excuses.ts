@@ -1,4 +1,7 @@
-/** Which records the start or stop of a node explains: its own lines and the reports about it, but no failed work. */
+/**
+ * Decides which records the start or stop of a node excuses. Complaints about reaching that node and about
+ * elections are expected while it is away. Failed work, such as a failed request or job, is never excused.
+ */
 
 import type { Signal } from '#catalog/patterns/names';
 import { memoize } from '#common/collections';
@@ -11,15 +14,21 @@ import { hasSignal } from './signal-rows.ts';
 
 /** What a cluster logs when a member is away. Such a line names the leader or a candidate, and not that member. */
 export const ELECTION_SIGNALS: readonly Signal[] = ['leader-lost', 'election-started', 'quorum-lost'];
-/** What an error, and what a warning, says of work that was not done. */
+/** The words with which an error, or a warning, says that work was not done. */
 const UNDONE = {
   error: /\b(?:fail|abort|drop|discard|cancel|gave up|giving up|could not|cannot|unable)/i,
   warning: /\b(?:abort|drop|discard|gave up|giving up)/i,
 };
-/** What is undone with one of these is the link itself, or the upkeep of the cluster. */
+/**
+ * With one of these words, what failed is the connection itself or the upkeep of the cluster, and not a
+ * user's work.
+ */
 const OF_LINK =
   /connect|dial|reach|contact|heartbeat|\bping|\bprob[ei]|health|peer|stream|socket|link|channel|lease|leader|raft|replica|sync|vot|gossip|watch|member|session (?:exp|clos)|\b(?:node|rpc)/i;
-/** About a quarter of a second. Further records are taken to name what the last of their form did. */
+/**
+ * This many parses take about 0.25 s. A further record is taken to name the same peer as the last parsed
+ * record of its form.
+ */
 const MAX_PARSES = 3_000;
 
 /** Whether a record says that a request, a job or a write failed. */

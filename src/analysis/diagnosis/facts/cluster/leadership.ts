@@ -1,4 +1,8 @@
-/** Judges a succession of leaders: its elections, and the times with no leader or with two. */
+/**
+ * Judges the succession of leaders of one service: its elections, and the times with no leader (vacancies) or
+ * with two (overlaps). A tenure is the time in which one node led, and a term is the number of an election,
+ * as in Raft.
+ */
 
 import { lengthOf, type Period } from '#common/interval';
 import { type Rows, rowsWithin } from '#common/time-order';
@@ -12,7 +16,7 @@ export interface Leadership {
   readonly tenures: readonly Tenure[];
   /** When a leader followed another outside start-up, teardown and planned restarts. */
   readonly electionsMs: readonly number[];
-  /** Whether several of those came in quick succession. */
+  /** Whether three of those elections came within five minutes. */
   readonly isChurn: boolean;
   readonly overlaps: readonly Overlap[];
   readonly vacancies: readonly Vacancy[];
@@ -43,9 +47,14 @@ export interface Vacancy {
   readonly row: number;
 }
 
-/** Longer than an election with its timeouts. */
+/**
+ * Longer than an election with its timeouts, so an overlap or a vacancy this long needs less other evidence.
+ */
 const LATE_MS = 15_000;
-/** An election takes less, and so does the news of one. */
+/**
+ * An election, and the spread of its result, takes less than this, so shorter overlaps and vacancies are
+ * normal.
+ */
 const MIN_MS = 5_000;
 /** This many elections within `CHURN.ms` are churn. */
 const CHURN = { elections: 3, ms: 300_000 };

@@ -1,4 +1,8 @@
-/** Cuts the log of each node into the lifetimes of its processes, and says how each ended. */
+/**
+ * Cuts the log of each node into the lifetimes of its processes, and says how each process ended. Restarts,
+ * crashes and crash loops are all derived from lifetimes. A signal is the catalog's name for what a line
+ * states, such as `panic`.
+ */
 
 import type { Signal } from '#catalog/patterns/names';
 import type { Period } from '#common/interval';
@@ -15,7 +19,10 @@ export interface Lifetime {
   readonly node: NodeLog;
   readonly rows: Rows;
   readonly period: Period;
-  /** Undefined if the log begins after it. `upMs` is when it last said that it starts or is ready. */
+  /**
+   * Undefined if the log begins after the start. `upMs` is when the process last said that it starts or is
+   * ready.
+   */
   readonly start: { readonly row: number; readonly upMs: number } | undefined;
   /** Undefined if its last records show no end. */
   readonly end: End | undefined;
@@ -29,7 +36,10 @@ interface End {
   readonly timeMs: number;
 }
 
-/** A supervisor's log has these about its children, so they end a lifetime only in its very last records. */
+/**
+ * A supervisor's log has these signals about its children, so they end a lifetime only in its very last
+ * records.
+ */
 export const EXIT_SIGNALS: readonly Signal[] = [
   'panic',
   'startup-failed',
@@ -97,7 +107,10 @@ function lifetimesOf(
   return lifetimes.reverse();
 }
 
-/** Whichever comes first counts: errors during a shutdown are common, and so is a shutdown after a fatal error. */
+/**
+ * How a process ended. Of an orderly stop and a fatal error, the earlier counts: errors during a shutdown are
+ * common, and so is a shutdown after a fatal error.
+ */
 function endOf(run: Run, rows: Rows, { endMs }: Period, peers: PeerFinder): End | undefined {
   const { table } = run;
   const recent = rowsWithin(table, rows, { startMs: endMs - LOGGING_AFTER.stopMs, endMs });

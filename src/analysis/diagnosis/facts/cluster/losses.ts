@@ -1,4 +1,8 @@
-/** Joins the complaints about connections into losses: who was lost by whom, when, and whether it came back. */
+/**
+ * Joins complaints about connections into losses. A complaint is a log line such as `connection refused`. A
+ * report is a series of complaints by one node about one peer. A loss is all concurrent reports about the
+ * same peer: who lost it, when, and whether it came back.
+ */
 
 import { distinct } from '#common/collections';
 import { lengthOf, overlap, type Period, spanOf } from '#common/interval';
@@ -16,7 +20,7 @@ interface LossReport {
   readonly period: Period;
   /** When the node next said that the peer is reachable. */
   readonly returnMs: number | undefined;
-  /** How often it lost the peer, which it had back in between. */
+  /** How often the node lost the peer, with a return in between. */
   readonly times: number;
 }
 
@@ -32,18 +36,18 @@ export interface Loss {
   readonly peer: string;
   /** What the others said about it, the earliest first. */
   readonly reports: readonly LossReport[];
-  /** What it said about those others at that time. */
+  /** The lost peer's own reports about those nodes at that time. */
   readonly answers: readonly LossReport[];
   /** The complaints of `reports`. */
   readonly rows: Rows;
   readonly period: Period;
-  /** The first that occurred comes first. */
+  /** How the connections failed, in the order of first occurrence. */
   readonly problems: readonly LinkProblem[];
-  /** When the last of the others had it back. Undefined unless all say so. */
+  /** When the last reporter reached the peer again. Undefined unless all reporters logged that. */
   readonly returnMs: number | undefined;
-  /** The most times that one of the others lost it. */
+  /** The most times that any one reporter lost the peer. */
   readonly times: number;
-  /** Undefined if it has no log, or if the loss is too short to tell. */
+  /** Undefined if the peer has no log, or if the loss is too short to tell. */
   readonly activity: PeerActivity | undefined;
 }
 
@@ -55,14 +59,21 @@ const NOTICE_MS = 20_000;
 const MIN_LOSS_MS = 5_000;
 /** Clocks differ by this much, and a connection that is down or up for less did not change. */
 const MARGIN_MS = 2_000;
+/** A complaint within this time after a return still belongs to the loss that has just ended. */
 const STALE_MS = 100;
 /** A node whose log begins with its start this soon after the other logs is just the last to be started. */
 const LATE_START_MS = 60_000;
 /** Fewer failed attempts happen on any network. */
 const MIN_COMPLAINTS = 3;
-/** A single return between complaints may be no more than a new entry in a list of members. */
+/**
+ * A link flaps if it is lost this often. A single return between complaints may be just a new entry in a list
+ * of members.
+ */
 export const MIN_FLAPS = 3;
-/** These say that a peer is gone. They are logged once, whereas a failed attempt is logged again and again. */
+/**
+ * These signals say that a peer is gone. They are logged once, whereas a failed attempt is logged again and
+ * again.
+ */
 const DECLARATIONS = ['peer-unreachable', 'member-suspected'] as const;
 
 /** The losses with the most reporters come first, then the longest. */
@@ -89,8 +100,9 @@ export function findLosses(
     .filter(isNotable)
     .flatMap((group) => lossOf(run, group, byWriter.get(group[0]?.link.to) ?? [], lifetimesOf(group)) ?? [])
     .sort((a, b) => reportersOf(b).length - reportersOf(a).length || lengthOf(b.period) - lengthOf(a.period));
-  // A node that is cut off loses all others. That is told as part of its own loss. A loss that is more than that is kept
-  // whole, so that it names all who report it.
+  // A node that is cut off reports the loss of all other nodes. Those reports are the `answers` of its own
+  // loss, and are not listed as losses again. If a loss stands without them, it is kept whole, so that it
+  // names all its reporters.
   const told = new Set<LossReport>();
   return losses.filter((loss) => {
     const untold = loss.reports.filter((report) => !told.has(report));
@@ -168,9 +180,10 @@ function concurrent(run: Run, reports: readonly LossReport[], peer: NodeLog | un
 }
 
 /**
- * Undefined for a brief one, and for resets alone, which any client causes that goes away.
- * @param own the complaints of the peer
- * @param lifetimes those of the peer
+ * Joins reports into a loss. Undefined if the loss is brief, or has only resets, which any departing client
+ * causes.
+ * @param peerLines the peer's own reports
+ * @param lifetimes the lifetimes of the peer's processes
  */
 function lossOf(
   run: Run,

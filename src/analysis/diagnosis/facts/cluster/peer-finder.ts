@@ -1,4 +1,8 @@
-/** Finds the other node that a record is about. */
+/**
+ * Finds the peer of a log record: the other node that it is about, such as `db` in `connection to db:5432
+ * refused`. Records spell a peer as a name, a host or an address, and these spellings are resolved to nodes.
+ * A phrase is a text pattern of the catalog, which may capture the peer.
+ */
 
 import type { SignalMatch } from '#catalog/signals/signal';
 import { distinct, memoize, soleItem } from '#common/collections';

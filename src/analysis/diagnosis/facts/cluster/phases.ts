@@ -1,4 +1,8 @@
-/** Finds the times in which complaints are to be expected: start-up, teardown and planned restarts. */
+/**
+ * Finds the phases in which warnings and errors are expected, so that they are not reported as problems:
+ * start-up, teardown and planned restarts. A stretch is one period of a phase. A lifetime is the records of
+ * one process, from its start to the next start on that node.
+ */
 
 import type { Signal } from '#catalog/patterns/names';
 import { soleItem } from '#common/collections';
@@ -17,9 +21,12 @@ import { hasSignal } from './signal-rows.ts';
 
 interface Stretch extends Period {
   readonly phase: Phase;
-  /** Set if it holds for the records of one node alone. */
+  /** Set if the stretch applies only to the records of this node. */
   readonly node?: NodeLog;
-  /** Without `node`: the one that is away, if it is known. The stretch holds only for what its absence explains. */
+  /**
+   * For a stretch without `node`: the node that is down, if known. The stretch applies only to records that
+   * its absence explains.
+   */
   readonly away?: NodeLog;
   /** Set for the time just after a start, in which only warnings and errors about peers are expected. */
   readonly isSettling?: boolean;
@@ -29,7 +36,7 @@ export interface Phases {
   phaseOf(row: number): Phase | undefined;
   /** The lifetimes that ended in a planned restart. */
   readonly restarts: readonly Lifetime[];
-  /** Those, and the lifetimes whose end was part of a start-up or a teardown. */
+  /** The lifetimes in `restarts`, and those whose end was part of a start-up or a teardown. */
   readonly planned: ReadonlySet<Lifetime>;
   /** When the nodes that started together had settled. Undefined if the logs show no such start, or several runs. */
   readonly settledMs?: number | undefined;
@@ -41,6 +48,9 @@ const SETTLE_MS = { start: 5_000, restart: 10_000, transfer: 15_000 };
 const STEP_MS = { start: 20_000, stop: 10_000 };
 /** Requests that were sent to a node while it was down fail this long after it is up. */
 const IN_FLIGHT_MS = 1_000;
+/**
+ * A first process that only prepares the second, as by initializing a database, is replaced within this time.
+ */
 const MAX_SET_UP_MS = 15_000;
 /** Callers that fail for longer than this have an outage, even if the stop was orderly. */
 const MAX_PLANNED_DOWN_MS = 30_000;
@@ -48,7 +58,9 @@ const MAX_PLANNED_DOWN_MS = 30_000;
 const CAUSE_MS = 5_000;
 /** A node that is stopped again and again this soon after its start is in a loop. */
 const MAX_LOOP_LIFETIME_MS = 120_000;
-/** More lines about a transfer of leadership are routine. */
+/**
+ * With more lines than this about transfers of leadership, transfers are routine and excuse no complaints.
+ */
 const MAX_TRANSFER_LINES = 50;
 
 const FORMING: readonly Signal[] = [...LOSS_SIGNALS, ...ELECTION_SIGNALS];
@@ -130,6 +142,7 @@ function isSetUp(run: Run, { period, end, next }: Lifetime): boolean {
   if (next === undefined || end?.how === 'exit' || !cameUp(run, next)) return false;
   const setUpMs = next.period.startMs - period.startMs;
   const leftMs = (next.next?.period.startMs ?? run.period?.endMs ?? 0) - next.period.startMs;
+  // The second process must last three times as long as the first. Two short lifetimes suggest a crash loop.
   return setUpMs <= MAX_SET_UP_MS && leftMs >= 3 * setUpMs;
 }
 
@@ -149,7 +162,8 @@ function startUpOf(run: Run, byNode: readonly (readonly Lifetime[])[]): Stretch[
   let allUpMs: number | undefined;
   for (const { lifetime, upMs } of started) {
     const isInStep = lifetime.period.startMs <= (allUpMs ?? input.startMs) + STEP_MS.start;
-    // Workers that are started one after the other throughout a job form no cluster.
+    // Only nodes that are up in the first third of the logs count: workers that are started throughout a job
+    // form no cluster.
     if (isInStep && upMs - input.startMs <= lengthOf(input) / 3) allUpMs = Math.max(upMs, allUpMs ?? upMs);
   }
   const ofNodes = byNode.flatMap(([lifetime]) => {

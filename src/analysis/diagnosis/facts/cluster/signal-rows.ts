@@ -1,4 +1,9 @@
-/** Reads the rows that state some signals, and parses as few of them as it can. */
+/**
+ * Reads the rows (log records) that state some signals, and parses as few of them as it can. A signal is the
+ * catalog's name for what a line states, such as `connection-refused`. A form is the records that differ only
+ * in their values. A reading is what the caller extracts from a record. Rows of a form share one reading if
+ * they agree in the values that it depends on.
+ */
 
 import type { Signal } from '#catalog/patterns/names';
 import type { SignalMatch } from '#catalog/signals/signal';
@@ -12,9 +17,12 @@ type Read<Reading> = (event: LogEvent, matches: SignalMatch[]) => Reading;
 
 /** Finding the values that a reading depends on takes a parse for each, which pays only for a form with more rows. */
 const MIN_ROWS_FOR_PLAN = 40;
-/** About half a second. */
+/** This many parses take about half a second. */
 const MAX_PARSES = 3_000;
-/** Records that say more different things are about clients or requests, and not about the members of a cluster. */
+/**
+ * Records with more distinct readings than this are about clients or requests, and not about the members of a
+ * cluster.
+ */
 const MAX_READINGS = { ofForm: 100, all: 1_000 };
 
 /** Whether a row is from a log. The events of cluster objects are about many processes, and are told with the objects. */

@@ -1,4 +1,7 @@
-/** Finds where a node that used to log regularly logged nothing. */
+/**
+ * Finds silences: times of 8 s or more in which a node that used to log regularly logged nothing, as when it
+ * is paused or hangs. Its habit is how it logged just before. A lifetime is the records of one process.
+ */
 
 import { lengthOf, type Period } from '#common/interval';
 import { countBefore, nextPause, rowsWithin } from '#common/time-order';
@@ -9,7 +12,7 @@ import type { Phases } from './phases.ts';
 
 export interface Silence {
   readonly lifetime: Lifetime;
-  /** The last record before it. */
+  /** The last record before the silence. */
   readonly row: number;
   readonly period: Period;
   /** Whether it lasts until the end of the logs. */
@@ -20,11 +23,11 @@ export interface Silence {
   readonly isAbrupt: boolean;
   /** The longest wait between two records in the time before. */
   readonly usualMs: number;
-  /** The length of that time. */
+  /** The length of the time before the silence that was examined. */
   readonly habitMs: number;
 }
 
-/** How many times as long as the usual wait a silence is. */
+/** The length of a silence divided by the longest usual wait. */
 export function rarityOf({ period, usualMs }: Silence): number {
   return lengthOf(period) / usualMs;
 }
@@ -36,10 +39,11 @@ const UNUSUAL = 4;
 const HABIT = { ms: 15_000, rows: 10 };
 /** The time before a silence is examined for this many times its length. */
 const LOOK_BACK = 3;
-/** A node with more silences works in bursts. */
+/** A process with more silences than this works in bursts, and none of its silences is reported. */
 const MAX_SILENCES = 3;
 /** A line that a node logged this often is part of its routine. */
 const MIN_ROUTINE = 5;
+/** Other nodes count as active if they logged this many records in the middle half of a silence. */
 const MIN_OTHER_ROWS = 3;
 
 export function findSilences(run: Run, lifetime: Lifetime, phases: Phases): Silence[] {

@@ -1,4 +1,8 @@
-/** Finds the sides of a partition, and the replicas that had no part in a loss. */
+/**
+ * Works out the sides of a network partition from which nodes complained about which. A loss is a period in
+ * which other nodes could not reach a node, its peer. A link is what one node logged about another, and a
+ * tenure is the time in which one node led.
+ */
 
 import { distinct } from '#common/collections';
 import { overlap, type Period, spanOf } from '#common/interval';
@@ -11,14 +15,17 @@ import type { Tenure } from './tenures.ts';
 
 /** Groups of nodes that lost each other, in both directions. */
 export interface Split {
-  /** The largest first, and of equal ones that of the leader last. No node complained of another of its side. */
+  /**
+   * The largest side first. Among sides of equal size, the leader's is last. No node complained about a node
+   * on its own side.
+   */
   readonly sides: readonly (readonly string[])[];
   readonly losses: readonly Loss[];
   /** From the first complaint to the last. */
   readonly period: Period;
 }
 
-/** All pairs of the nodes are compared. */
+/** All pairs of nodes are compared, so no sides are sought among more nodes than this. */
 const MAX_NODES = 50;
 
 /** @param successions the tenures of each service */

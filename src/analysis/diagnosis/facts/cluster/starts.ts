@@ -1,4 +1,8 @@
-/** Finds where a process starts in the log of a node. */
+/**
+ * Finds where a process starts in the log of a node. The difficulty is that components, workers and child
+ * processes log start lines too, without any restart. A banner is a line with the signal `process-started`, a
+ * burst is a group of start lines close in time, and the preamble is what a process logs before its banner.
+ */
 
 import type { Signal } from '#catalog/patterns/names';
 import { START_SIGNALS } from '#catalog/signals/signal';
@@ -31,16 +35,21 @@ const MAX_START_MS = 60_000;
 const WORKERS_MS = 1_000;
 /** A process logs at most this many records, and for this long, before its banner. */
 const PREAMBLE = { rows: 200, ms: 5_000 };
-/** A start line that is more frequent is routine, unless something else shows the restart. */
+/** A start line that opens more bursts than this is routine, unless something else shows the restart. */
 const MAX_RARE = 3;
-/** A start that is routine is believed after a silence of this length. */
+/** A frequent start line still counts as a restart after a silence of this length. */
 const MIN_DOWN_MS = 2_000;
-/** A process in a container gets the same low id at each start. */
+/**
+ * A process in a container gets the same low id at each start, so only an id from this one on identifies a
+ * process.
+ */
 const MIN_UNIQUE_PID = 100;
 /** This many waits between records show what is usual. */
 const USUAL_WAITS = 20;
+/** A wait is a silence if it is over ten times the longest of the usual waits. */
 const SILENCE_FACTOR = 10;
 const MAX_BURSTS = 500;
+/** The old process id is sought 1, 2, 4 and so on up to 2,048 records after a start. */
 const PID_SAMPLES = 12;
 
 /** Returns a function of the rows of one node that have a time. */
@@ -129,7 +138,10 @@ class StartFinder {
     return isBrief && hasLevel(this.#rows[sign]) && !this.#rows.subarray(0, first).some(hasLevel);
   }
 
-  /** Before its banner, a process begins after the last line of a shutdown, with the longest wait. */
+  /**
+   * The position of the first record of a process: the one after the longest wait in the preamble, and after
+   * any line of a shutdown.
+   */
   #firstRecord(sign: number, floor: number): number {
     let first = sign;
     for (let at = sign; at > Math.max(floor, sign - PREAMBLE.rows); at--) {

@@ -1,4 +1,8 @@
-/** Finds who led when, from what the nodes say about themselves and about each other. */
+/**
+ * Finds which node led when, from what the nodes log about themselves and about each other. A claim is one
+ * such statement, a tenure is the time in which one node led, and a term is the number of an election, as in
+ * Raft.
+ */
 
 import type { Signal } from '#catalog/patterns/names';
 import type { SignalMatch } from '#catalog/signals/signal';
@@ -17,11 +21,11 @@ export interface Tenure {
   readonly term: number | undefined;
   /** The first record that shows it. */
   readonly row: number;
-  /** Undefined if it only shows when the leader is replaced. */
+  /** Undefined if the logs first name this leader when it is replaced. */
   readonly startMs: number | undefined;
   /** When the leader said that it no longer leads, or shut down. */
   endMs: number | undefined;
-  /** When it last said that it leads. */
+  /** When the leader last said that it leads. */
   claimMs: number | undefined;
 }
 
@@ -92,7 +96,10 @@ export async function findTenures(
     .filter((tenures) => isOneGroup(run, tenures));
 }
 
-/** The claims of each service. Two nodes that have both led, and of which one names the other as leader, are of one. */
+/**
+ * Groups the claims by service. Two services are joined if a node that has led in the first names a node of
+ * the second as leader.
+ */
 function groupsOf(run: Run, claims: readonly Claim[]): Claim[][] {
   const { map } = run.loaded.inputs;
   const winners = winnersOf(claims);
@@ -113,8 +120,8 @@ function winnersOf(claims: readonly Claim[]): Set<string> {
 }
 
 /**
- * A node may name a candidate as its leader. Where nodes log their own wins, one whose log has no win did not win.
- * The first leader may have won before its log begins.
+ * A node may name a candidate as its leader. Where nodes log their own wins, a node whose log has no win did
+ * not win. The first leader may have won before its log begins.
  */
 function withoutRumors(run: Run, claims: readonly Claim[]): readonly Claim[] {
   if (winnersOf(claims).size === 0) return claims;

@@ -1,4 +1,8 @@
-/** Chooses the changes of state and the anomalies of metrics that matter. */
+/**
+ * Chooses which changes in the metrics a diagnosis reports. An anomaly is a change that noise cannot explain.
+ * A change of state is a change in a series of states, such as a status. Harm, from 0 to 1, says how bad a
+ * change is. The metrics are alarming if the top suspect's score reaches `ALARMING`.
+ */
 
 import { distinct, firstOfEach } from '#common/collections';
 import type { Period } from '#common/interval';
@@ -11,16 +15,21 @@ import type { Deviation, FactBase, Observations } from '../../run/observations.t
 import type { Run } from '../../run/run.ts';
 import type { MetricSurvey } from './survey.ts';
 
-/** What the latency and the errors of a service keep of their harm if there are spans and none is of that service. */
+/**
+ * The factor on the harm of a service's latency and errors if the input has spans, but none of that service.
+ */
 const BESIDE_SPANS = 0.3;
-/** An anomaly with less harm is not told, unless it is one of errors. */
+/** An anomaly with less harm is not reported, unless it measures errors. */
 const MIN_HARM = 0.25;
-/** Beside a failure, a change of latency or traffic is told from this harm on. */
+/** If the metrics are alarming, a change of latency or traffic is reported from this lower harm on. */
 const MIN_HARM_BESIDE = 0.15;
 const MAX_FACTS = 5;
-/** This many changes of state come before the anomalies, and at most that many are told. */
+/** Up to three changes of state are listed before the anomalies, and up to 20 in all. */
 const STATES = { first: 3, most: 20 };
-/** What requests feel comes first, then how many there are, and last what they use. */
+/**
+ * The sort order of measures: errors, latency and all others first (0), then traffic, then the use of
+ * resources.
+ */
 const LATER: Partial<Record<Difference['measure'], number>> = { traffic: 1, resource: 2 };
 const FAILURES: readonly Difference['measure'][] = ['errors', 'time', 'transit', 'saturation'];
 
@@ -36,9 +45,9 @@ export interface Anomalies extends Observations<AnomalyFact> {
   readonly deviations: readonly Deviation<AnomalyFact>[];
   /** The first of the facts that shows harm, if the metrics are alarming, or else the first text of an error. */
   readonly failing: AnomalyFact | undefined;
-  /** One that rules out an all-clear, although it may have done no harm. */
+  /** A fact that keeps the answer from calling the run healthy, although it may have done no harm. */
   readonly doubtful: AnomalyFact | undefined;
-  /** The number of series that changed and have no fact, if others have. */
+  /** The number of series that changed but have no fact. 0 if no anomaly has a fact. */
   readonly untold: number;
 }
 
@@ -79,7 +88,7 @@ export function chooseAnomalies(run: Run, survey: MetricSurvey, traced: Readonly
 
 const isReport = ({ state }: AnomalyFact): boolean => state?.states[0].kind === 'report';
 
-/** All but a rise of traffic. */
+/** Any change but a rise of traffic may have done harm. */
 function mayHaveHarmed({ row, anomaly }: AnomalyFact): boolean {
   return row.measure !== 'traffic' || (anomaly?.during ?? 0) <= (anomaly?.before ?? 0);
 }
@@ -138,7 +147,8 @@ function choose(
   const notable = ranked.filter(({ row, anomaly }) =>
     anomaly ? row.harm >= minHarm(row) || row.measure === 'errors' : row.harm >= MIN_HARM && !row.period,
   );
-  // The instances and the percentiles of a service tell the same.
+  // The instances and the percentiles of a service show the same change, so one fact for each measure is
+  // enough.
   return firstOfEach(notable, ({ row }) => `${row.service}\n${row.measure}`).slice(0, MAX_FACTS);
 }
 

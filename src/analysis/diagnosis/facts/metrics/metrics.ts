@@ -1,4 +1,7 @@
-/** The metrics among the inputs: the few anomalies that matter, and what they have against each component. */
+/**
+ * Turns the metrics among the inputs into facts for the diagnosis: the few anomalies that matter, and the
+ * deviations by which components are ranked as suspects.
+ */
 
 import type { Period } from '#common/interval';
 import type { Observations } from '../../run/observations.ts';
@@ -13,7 +16,7 @@ export type MetricFact = AnomalyFact | StepFact;
 export interface MetricFacts
   extends Observations<MetricFact>,
     Partial<Omit<Anomalies, keyof Observations<MetricFact>>> {
-  /** What the series with dates cover. */
+  /** The period that the series with dates cover. */
   readonly period?: Period | undefined;
 }
 

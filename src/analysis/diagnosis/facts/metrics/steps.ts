@@ -1,4 +1,7 @@
-/** Large steps in series that are too short for any test, such as two scrapes of one exporter. */
+/**
+ * Finds large jumps in series that are too short for a statistical test, such as two scrapes of one exporter.
+ * A series other than a counter is reported if its first and last values differ about tenfold or more.
+ */
 
 import type { Series } from '#telemetry/series/series';
 import type { FactBase, Observations } from '../../run/observations.ts';
@@ -9,12 +12,12 @@ export interface StepFact extends FactBase {
   readonly series: Series;
 }
 
-/** A series with no more points shows no normal. */
+/** A series with at most this many points does not show what is normal. */
 const MAX_POINTS = 4;
 const MIN_FACTOR = 10;
 const MAX_FACTS = 5;
 
-/** Nothing if any series is long enough to be tested. */
+/** Finds nothing if any series is long enough to be tested. */
 export function findSteps(all: readonly Series[]): Observations<StepFact> {
   if (all.some(({ points }) => points > MAX_POINTS)) return { facts: [] };
   const facts = all

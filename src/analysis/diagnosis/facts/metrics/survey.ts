@@ -1,4 +1,7 @@
-/** Runs the detectors of `analyze_metrics` on the series of a run and of its baseline. */
+/**
+ * Runs the detectors of `analyze_metrics` on the metrics of a run (the input under diagnosis) and of its
+ * baseline (a healthy run). The result is the survey, from which `anomalies.ts` chooses what to report.
+ */
 
 import { soleItem } from '#common/collections';
 import { contains, type Period, spanOf } from '#common/interval';
@@ -18,12 +21,12 @@ import type { Run } from '../../run/run.ts';
 
 export interface MetricSurvey {
   readonly series: Metrics['series'];
-  /** Those that noise cannot explain, the most important first. */
+  /** The changes that noise cannot explain, the most important first. */
   readonly anomalies: readonly Anomaly[];
   /** The rows of the anomalies, of smaller changes, and of replicas that differ from their peers. */
   readonly table: readonly Difference[];
   readonly states: readonly StateChange[];
-  /** What the series with dates cover. */
+  /** The period that the series with dates cover. */
   readonly period: Period | undefined;
 }
 

@@ -1,4 +1,8 @@
-/** Checks the objects of a cluster in the light of its logs. */
+/**
+ * Finds the broken objects in a snapshot of a cluster, and uses the logs to filter and order them. A
+ * complaint is a log line that is a warning or worse. A problem is deeper than another if it is nearer to the
+ * cause, as a failed node is deeper than its pods. A firm problem counts without support from the logs.
+ */
 
 import { distinct } from '#common/collections';
 import { overlap, type Period } from '#common/interval';
@@ -23,7 +27,7 @@ interface CheckedObject {
 }
 
 export interface ClusterState {
-  /** The deepest first, and each followed by those that it explains. */
+  /** In the order of `inOrder`: the problems without a cause come before their effects. */
   readonly problems: readonly CheckedObject[];
   /** The last changes to the workloads that have a problem, and the recent ones of others. The latest first. */
   readonly rollouts: readonly Rollout[];
@@ -66,7 +70,7 @@ export function checkCluster(run: Run, cluster: Cluster, question: Question): Cl
   return { problems, rollouts };
 }
 
-/** The deepest problem that explains one, or else that problem itself. */
+/** The last in the chain of a problem's causes, or the problem itself if it has no cause. */
 export function rootOf(problem: ProblemGroup): ProblemGroup {
   return problem.cause ? rootOf(problem.cause) : problem;
 }

@@ -1,4 +1,8 @@
-/** Reads the innermost error at the end of the log of each container that crashed. */
+/**
+ * Finds why each crashed container exited, which the state of its pod seldom says. The reason is the
+ * innermost error near the end of the container's log, such as the deepest cause in a stack trace. A run here
+ * is one execution of a container.
+ */
 
 import { distinct, maxBy } from '#common/collections';
 import { quoteLine } from '#common/safety/quote-line';

@@ -1,4 +1,7 @@
-/** What the dumps of each process show: its hang, its threads by state, and the groups that wait. */
+/**
+ * Turns thread dumps into facts about each process: whether it hangs, its threads by state, and the groups of
+ * threads that wait. A blind spot is a reason why the dumps cannot rule out a hang.
+ */
 
 import { soleItem } from '#common/collections';
 import { overlap } from '#common/interval';
@@ -18,7 +21,7 @@ export type DumpFact = FactBase & { readonly process: DumpedProcess } & (
     | { readonly type: 'waiting-threads'; readonly group: ReturnType<typeof waitingGroups>[number] }
   );
 
-/** Of each process. */
+/** The most groups of waiting threads that are listed for one process. */
 const MAX_GROUPS = 6;
 
 export function observeDumps(run: Run, question: Question): Observations<DumpFact> {

@@ -1,4 +1,7 @@
-/** What is wrong with the objects of a cluster, and what was last changed in them. */
+/**
+ * Turns a snapshot of a cluster into facts: the objects that are broken, and the last rollouts (changes to
+ * workloads). The deepest problem is the one nearest to the cause, such as a failed node and not its pods.
+ */
 
 import { distinct } from '#common/collections';
 import type { Cluster } from '#telemetry/system/objects/cluster';
@@ -30,7 +33,7 @@ export type ObjectFact = FactBase &
     | { readonly type: 'other-objects'; readonly fine: string }
   );
 
-/** Changes to workloads without a problem that are told. */
+/** At most this many rollouts of healthy workloads are reported. */
 const MAX_OTHER_ROLLOUTS = 2;
 
 /** The deepest problem comes first. */

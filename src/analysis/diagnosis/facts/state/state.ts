@@ -1,4 +1,4 @@
-/** What the snapshots among the inputs show: the objects of a cluster, and dumps of threads. */
+/** Collects the facts from the snapshots among the inputs: the objects of a cluster, and thread dumps. */
 
 import type { Cluster } from '#telemetry/system/objects/cluster';
 import { firstReadyTimes } from '#telemetry/system/objects/pods';
@@ -11,7 +11,7 @@ import type { ObjectFact } from './objects.ts';
 export type StateFact = DumpFact | ObjectFact;
 
 export interface StateFacts extends Observations<StateFact> {
-  /** Whether a row was logged by a pod before it first became ready, which it still is. */
+  /** Whether a row was logged by a pod that is ready now, before the pod first became ready. */
   isBeforeReady(row: number): boolean;
 }
 

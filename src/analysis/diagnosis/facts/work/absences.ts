@@ -1,4 +1,8 @@
-/** A member that stops taking its part in a step that several take for each id, such as a vote. */
+/**
+ * Finds a member that stops taking part in a step that several members take for each id, such as a vote on
+ * each transaction. A step is a type of log line, and a round is the rows of that step for one id. The first
+ * four rounds show who the members are.
+ */
 
 import { memoize } from '#common/collections';
 import { quoteLine } from '#common/safety/quote-line';

@@ -1,4 +1,8 @@
-/** What the checks of work find, as data. */
+/**
+ * The results of the checks in this folder, which follow each id (an order, a task) through the logs. A step
+ * is one type of line that an id passes through, such as `claimed`. A family is all ids of one type. A row is
+ * the index of a log record.
+ */
 
 import type { WorkField } from './fields.ts';
 import type { Family, WorkItem } from './items.ts';
@@ -16,7 +20,7 @@ export interface CasePair extends Case {
 }
 
 export interface DoubleClaim extends CasePair {
-  /** Not masked. */
+  /** The names of the two workers, not masked. */
   readonly owners: readonly [string, string];
   /** False if the first claim may have lapsed without a line that says so. */
   readonly isConcurrent: boolean;
@@ -34,7 +38,7 @@ interface OfIds<Example extends Case> {
   readonly step: WorkStep;
   /** One for each id, in time order. Never empty. */
   readonly cases: readonly Example[];
-  /** The number of ids that they were compared with, themselves included. */
+  /** The number of ids that the cases were compared with, the cases included. */
   readonly among: number;
   /** Whether the work went wrong, and is not merely unusual. */
   readonly isFailure: boolean;
@@ -47,16 +51,25 @@ interface OfCounter extends OfIds<Move> {
 }
 
 export type IdAnomaly =
-  /** They never reach `step`. `others` lack it too, but have an ending of their own or may be cut off by the logs. */
+  /**
+   * These ids never reach `step`. `others` counts ids that lack it too, but have another ending or may be cut
+   * off by the logs.
+   */
   | (OfIds<Case> & { readonly type: 'stopped'; readonly others: number })
-  /** They have `step` more than once, and the others once. */
+  /** These ids take `step` more than once, and the other ids take it once. */
   | (OfIds<CasePair> & { readonly type: 'repeated' })
-  /** They go through `step` again and again. The first does so `times` times, and the others at most `usual` times. */
+  /**
+   * These ids take `step` again and again: the first of them `times` times, and finished ids at most `usual`
+   * times.
+   */
   | (OfIds<Case> & { readonly type: 'looping'; readonly times: number; readonly usual: number })
-  /** They have `step` from its other usual writers, and nothing from `actor`. `lastSeen` is its row for the id before. */
+  /**
+   * For these ids, the usual writers logged `step` but `actor` did not. `lastSeen` is the row of `actor` for
+   * the id before them.
+   */
   | (OfIds<Case> & { readonly type: 'absent'; readonly actor: string; readonly lastSeen: Case })
   | (OfIds<CasePair> & { readonly type: 'late'; readonly limitMs: number; readonly usualMs: number })
-  /** They have `step` before the row `earlier`, which comes first for the others. */
+  /** These ids take `step` before the row `earlier`. The other ids take the two in the opposite order. */
   | (OfIds<CasePair> & { readonly type: 'reordered' })
   | (OfIds<DoubleClaim> & { readonly type: 'two-owners' })
   /** `rows` has every fall that no new start or retry explains. */

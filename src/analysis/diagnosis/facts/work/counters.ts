@@ -1,4 +1,8 @@
-/** The version or the progress of an id: where it goes back, and where two writes make the same version. */
+/**
+ * Checks the counter of each id, such as the version of a document or the progress of a job. It finds
+ * counters that go back, and two different writes that produce the same version, which suggests a lost
+ * update. A move is two consecutive values of a counter for one id, and a step is a type of log line.
+ */
 
 import { firstOfEach, memoize } from '#common/collections';
 import { once } from '#common/once';
@@ -94,7 +98,10 @@ export class Counters {
     return [...all.values()].filter(({ moves }) => moves.length >= MIN_MOVES);
   }
 
-  /** Nearly every write continues from the one before it, and these do not. */
+  /**
+   * Finds writes that repeat the previous write's version or starting value, where nearly all other writes
+   * continue from it.
+   */
   #sameVersion(family: Family, { counter, step, moves }: CounterValues): IdAnomaly[] {
     const lines = this.#lines;
     const { table } = lines.run;
@@ -161,7 +168,10 @@ function counterOf({ fields, step }: WorkLayout): Counter | undefined {
   return progress && { type: 'progress', field: progress };
 }
 
-/** Whether the number in a row belongs to this id. It does to the first id of the row, such as the document before its editor. */
+/**
+ * Whether the counter in a row belongs to this id. With several ids in the row, it belongs to the first that
+ * names an object or a record, or else to the very first.
+ */
 function isOwner(lines: Lines, { field, rows }: WorkItem, row: number): boolean {
   const { table } = lines.run;
   const { ids } = lines.layoutOf(row);

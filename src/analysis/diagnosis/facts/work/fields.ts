@@ -1,4 +1,8 @@
-/** Names the values of a form by reading one of its lines. All its rows have them in the same places. */
+/**
+ * Names the values of a form, so that the checks of work can tell ids from versions and workers. A form is
+ * the records that differ only in their values, such as `job 17 failed` and `job 18 failed`, and a slot is
+ * the place of one value. All rows of a form have the same slots, so one line is enough to read.
+ */
 
 import { secretPositions } from '#telemetry/table/secret-slots';
 import type { Run } from '../../run/run.ts';

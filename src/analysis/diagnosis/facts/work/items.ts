@@ -1,4 +1,8 @@
-/** Collects the rows of each id. */
+/**
+ * Collects the rows (log records) that name each id, such as `order 17`, and groups the ids by type. The
+ * other checks of this folder compare the ids of one type. A mention is one occurrence of an id in a row, and
+ * a step is the type of line that the row is.
+ */
 
 import { groupIndexes } from '#common/group-indexes';
 import { type Rows, timedRows } from '#common/time-order';
@@ -104,7 +108,10 @@ export async function followIds(
   return { families: [...recurring], skipped: wanted.filter((idType) => !followed.has(idType)) };
 }
 
-/** An id without a telling label, as in `Working on TKT-7`, is of the type that its prefix has under one. */
+/**
+ * An id without a telling label, as in `Working on TKT-7`, is of the type that its prefix has in lines that
+ * do label it, as in `ticket=TKT-3`.
+ */
 function classifyIds(
   { layouts, run }: Lines,
   hasCounter: (layout: WorkLayout) => boolean,

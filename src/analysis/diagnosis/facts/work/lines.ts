@@ -1,4 +1,8 @@
-/** What the rows say about work: which step each one is, who took it, and which of its values are ids. */
+/**
+ * Interprets log lines for the checks of work: which step a line is, such as `task claimed`, and which of its
+ * values are ids. One line is read for each variant, which is the records of a form that report the same
+ * outcome. A form is the records that differ only in their values, and a kind groups similar forms.
+ */
 
 import { memoize } from '#common/collections';
 import { COMPLAINT } from '../../run/error-score.ts';
@@ -9,7 +13,9 @@ import { type Action, actionsIn, type Meaning, means, readName } from './vocabul
 /** The lines of one template that state the same actions. */
 export interface WorkStep {
   readonly actions: ReadonlySet<Action>;
-  /** Whether it is a complaint, or says that something failed, was refused or is tried again. */
+  /**
+   * Whether the step is a warning or an error, or says that something failed, was refused or is tried again.
+   */
   readonly isSetback: boolean;
 }
 
@@ -32,7 +38,10 @@ export class Lines {
   readonly run: Run;
   /** By the id of the variant. */
   readonly layouts: (WorkLayout | undefined)[];
-  /** The number of records whose forms did not fit. Their kinds have the fewest records for each form. */
+  /**
+   * The number of records left unread because of `MAX_FORMS`. The kinds with the fewest records per form are
+   * left out first.
+   */
   unread = 0;
   readonly #steps = new Map<string, WorkStep>();
   readonly #texts = new Map<number, string>();

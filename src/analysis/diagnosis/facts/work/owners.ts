@@ -1,4 +1,7 @@
-/** Tasks that two workers hold at once. */
+/**
+ * Finds tasks that two workers hold at once, as when a lock or a lease fails. A claim is a log line in which
+ * a worker claims, takes or starts a task. A step is a type of line, and a family is all ids of one type.
+ */
 
 import { maxBy } from '#common/collections';
 import { once } from '#common/once';
@@ -10,7 +13,10 @@ import { partOf } from './repeats.ts';
 import { isCrowded, positionsOf } from './routine.ts';
 import { type Action, means } from './vocabulary.ts';
 
-/** If more of the tasks go to several workers, and have from the start, then they are shared on purpose. */
+/**
+ * If more than this share of the tasks go to several workers, and have from the start, they are shared on
+ * purpose.
+ */
 const MAX_SHARED = 0.5;
 /** Hardly any lease is this short, so a second claim within this time is no takeover. */
 const SHORTEST_LEASE_MS = 5_000;
@@ -37,9 +43,10 @@ function isClaim(step: WorkStep): boolean {
 }
 
 /**
- * Two workers take the same step for the same part of a task, nothing ends the first one's turn in between, and neither
- * gives way. Both must also finish it if they merely start it, which several may do, or take a plain number, which may
- * be of different jobs.
+ * Finds two workers that take the same step for the same part of a task, where nothing ends the first
+ * worker's turn in between and neither is rejected. Two cases are weaker, and count only if both workers also
+ * finish the task: the step is a mere start, or it takes a task whose id is a plain number, which two jobs
+ * may share.
  */
 function doubleClaimOf(lines: Lines, item: WorkItem): DoubleClaim | undefined {
   const { table } = lines.run;

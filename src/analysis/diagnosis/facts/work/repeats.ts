@@ -1,4 +1,8 @@
-/** Ids that take a step twice which the others take once, and ids that go round in a loop. */
+/**
+ * Finds ids, such as orders, that take a step twice which other ids take once (a double charge), and ids that
+ * are stuck in a loop. A step is a type of log line, and the closing step is the one that usually finishes an
+ * id.
+ */
 
 import { maxBy, memoize, tally } from '#common/collections';
 import type { CasePair, IdAnomaly } from './anomaly.ts';
@@ -6,9 +10,15 @@ import { MIN_IDS, rowsAt, type WorkItem } from './items.ts';
 import { does, type Lines, type WorkStep } from './lines.ts';
 import { EXCEPTIONAL, earliest, isCrowded, positionsOf, type Routine, USUAL } from './routine.ts';
 
-/** If more of the ids repeat a step, and have from the start, then that is how the system works. */
+/**
+ * If more than this share of the ids repeat a step, and have from the start, then that is how the system
+ * works.
+ */
 const MAX_SCATTERED = 0.2;
-/** Schedulers run a task again now and then, as when its result is lost with a node. */
+/**
+ * Schedulers run a task again now and then, as when its result is lost with a node, so one or two reruns are
+ * not enough.
+ */
 const MIN_RERUNS = 3;
 /** Ordinary retries give up after three to five attempts. */
 const MIN_ROUNDS = 8;
@@ -35,14 +45,16 @@ export function findRepeated(lines: Lines, { family, closing }: Routine): IdAnom
       if (earlier === undefined || row === undefined) return [];
       return isSameWork(lines, item, earlier, row) ? { item, earlier, row } : [];
     });
-    // If most repeats are of other parts or by further subscribers, then so may the rest be.
+    // If over a fifth of the repeats prove harmless, such as those for different parts of a task, the rest
+    // may be harmless too.
     if (cases.length === 0 || cases.length < USUAL * positions.length) return [];
     const isFailure = family.isWork && (hasOnset || does(step, 'effect'));
     const isRerun = family.isWork && cases.length >= MIN_RERUNS && isDoneOnce(step);
     if (!isFailure && !isRerun && positions.length > EXCEPTIONAL * items.length) return [];
     return { type: 'repeated', family, step, cases, among: items.length, isFailure };
   });
-  // Work that is done again repeats several steps, of which one tells it.
+  // Work that is done again repeats several steps, and only one is reported. A step with an effect counts
+  // double.
   const rank = ({ step, cases }: IdAnomaly): number => cases.length * (does(step, 'effect') ? 2 : 1);
   return [maxBy(found, rank) ?? []].flat();
 }

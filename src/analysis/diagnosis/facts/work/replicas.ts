@@ -1,4 +1,8 @@
-/** Replicas whose reports of their state differ: at the same version, or for good after they had agreed. */
+/**
+ * Finds replicas whose data has diverged. A report is a log line in which a node states a hash or a count of
+ * what it holds. Replicas have diverged if their hashes differ at the same version, or if one replica agreed
+ * with the others at first and then differs until the end. A step is a type of log line.
+ */
 
 import { maxBy } from '#common/collections';
 import { oddOne } from '#common/statistics/peers';

@@ -1,4 +1,8 @@
-/** What the ids of a family usually do. */
+/**
+ * Learns the routine of a family: the steps that its ids usually take. A family is all ids of one type, such
+ * as orders, and a step is a type of line, such as `order paid`. The other checks report the ids that depart
+ * from the routine.
+ */
 
 import { maxBy, tally } from '#common/collections';
 import { type Family, MIN_IDS, type WorkItem } from './items.ts';
@@ -16,7 +20,10 @@ export interface Routine {
 export const USUAL = 0.8;
 /** Among hundreds of ids that keep to their routine, even one that does not is worth a row. */
 export const EXCEPTIONAL = 0.01;
-/** Chance alone gives a run that is this unlikely in one of a thousand types of id. */
+/**
+ * The significance level of `isCrowded`: scattered ids would lie this close together in one of 1,000
+ * families.
+ */
 const SIGNIFICANT = 0.001;
 
 export function routineOf(family: Family): Routine {
@@ -35,7 +42,10 @@ export function routineOf(family: Family): Routine {
   return { family, path, closing: isEnd ? last : undefined };
 }
 
-/** The first ids. They show what is usual, since a problem may hit all later ones. */
+/**
+ * The first quarter of the ids, and at least four. They show what is usual, since a problem may hit all later
+ * ids.
+ */
 export function earliest<Item>(items: readonly Item[]): readonly Item[] {
   return items.slice(0, Math.max(MIN_IDS / 2, items.length / 4));
 }
@@ -51,6 +61,7 @@ export function isCrowded(positions: readonly number[], total: number): boolean 
   const width = last - first + 1;
   let chance = total - width + 1;
   for (let i = 0; i < positions.length && chance > 0; i++) chance *= (width - i) / (total - i);
+  // One or two ids are too few to call a crowd, however long the log is.
   return positions.length >= 3 && chance < SIGNIFICANT;
 }
 

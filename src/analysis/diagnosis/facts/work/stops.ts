@@ -1,4 +1,8 @@
-/** Ids that never reach the step that ends the others. */
+/**
+ * Finds ids, such as orders, that stop before their closing step, which is the type of log line that finishes
+ * the other ids. An id may merely be unfinished when the logs end, so it counts as stopped only after an
+ * unusually long wait.
+ */
 
 import { memoize } from '#common/collections';
 import type { Period } from '#common/interval';
@@ -9,7 +13,9 @@ import { firstOf, lastOf, rowsAt, type WorkItem } from './items.ts';
 import { does, type WorkStep } from './lines.ts';
 import { EXCEPTIONAL, isCrowded, positionsOf, type Routine } from './routine.ts';
 
-/** An id has stopped once it has waited this many times as long as nearly all others do at its step. */
+/**
+ * An id has stopped once it has waited twice the 95th percentile of the finished ids' waits at the same step.
+ */
 const PATIENCE = 2;
 const NEARLY_ALL = 0.95;
 /** Logs that are collected together still end a moment apart. */
@@ -54,7 +60,7 @@ export function findStopped(run: Run, { family, closing }: Routine): IdAnomaly[]
   return [{ type: 'stopped', family, step: closing, cases, among, others, isFailure }];
 }
 
-/** By step, how long the finished ids waited for their next one. */
+/** For each step, how long the finished ids waited between it and their next step. */
 function waitsOf({ table }: Run, items: readonly WorkItem[], closing: WorkStep): Map<WorkStep, number[]> {
   const waits = new Map<WorkStep, number[]>();
   for (const { rows, steps } of items)
@@ -64,8 +70,9 @@ function waitsOf({ table }: Run, items: readonly WorkItem[], closing: WorkStep):
 }
 
 /**
- * The time in which the logs would show the closing step of an id. That is the log of its last writer if that one closes
- * ids, and otherwise the time that the logs of all such nodes cover, since any of them might have got the id.
+ * Returns the period in which the logs would show the closing step of an id. If the id's last writer closes
+ * ids, this is the period of that writer's log. Otherwise it is the period that the logs of all closing nodes
+ * share, since any of them might have got the id.
  */
 function watcher(run: Run, items: readonly WorkItem[], closing: WorkStep): (item: WorkItem) => Period {
   const closers = new Set(items.flatMap((item) => rowsAt(item, closing).map(run.nodeOf)));

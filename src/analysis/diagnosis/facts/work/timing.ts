@@ -1,4 +1,8 @@
-/** Ids that finish late, and ids whose steps come in the wrong order. */
+/**
+ * Finds ids, such as orders, that finish late or take their steps in the wrong order. A step is a type of log
+ * line. The routine gives the usual order of steps (`path`) and the step that finishes an id (`closing`).
+ * Only ids that crowd in one period are reported, since scattered ones are noise.
+ */
 
 import { median, quantile } from '#common/statistics/quantile';
 import type { Run } from '../../run/run.ts';
@@ -6,7 +10,7 @@ import type { CasePair, IdAnomaly } from './anomaly.ts';
 import { firstOf, MIN_IDS, rowsAt } from './items.ts';
 import { earliest, isCrowded, positionsOf, type Routine } from './routine.ts';
 
-/** An id is late if it takes this many times as long as nearly all of the first ones, and long enough to be noticed. */
+/** An id is late if it takes five times the 95th percentile of the first ids, and more than 2 s. */
 const LATE_FACTOR = 5;
 const MIN_LATE_MS = 2_000;
 const NEARLY_ALL = 0.95;
@@ -31,8 +35,8 @@ export function findLate({ table }: Run, { family, closing }: Routine): IdAnomal
 }
 
 /**
- * Compares the neighbors of the usual path. Steps that run side by side change places all the time, so a change of order
- * counts only if it begins at some point.
+ * Checks each pair of consecutive steps of the usual path. Concurrent steps change places all the time, so a
+ * change of order counts only if it begins at some point in the logs.
  */
 export function findReordered(run: Run, { family, path }: Routine): IdAnomaly[] {
   const { table } = run;

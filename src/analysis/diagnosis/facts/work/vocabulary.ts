@@ -1,4 +1,8 @@
-/** Looks up the words and names of `patterns/coordination.yaml`. */
+/**
+ * Interprets the words of log lines with the lists in `patterns/coordination.yaml`: which action a message
+ * states (claim, finish), and what the name of a value means (a task, a worker, a version). The checks of
+ * this folder therefore need no knowledge of any one program.
+ */
 
 import type { CoordinationEntry } from '#catalog/patterns/coordination-schema';
 import { loadCatalog } from '#catalog/patterns/load-catalog';

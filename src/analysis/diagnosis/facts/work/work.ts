@@ -1,4 +1,8 @@
-/** The `work` fact: what became of the ids in the logs, and whether replicas agree. */
+/**
+ * Follows ids, such as orders and tasks, through the logs, and reports work that went wrong although no error
+ * may be logged: ids that stop, repeat a step or have two owners, and replicas that disagree. A step is a
+ * type of line that an id passes through, and a family is all ids of one type.
+ */
 
 import type { Period } from '#common/interval';
 import { counted } from '#common/plural';
@@ -27,7 +31,10 @@ export interface WorkFact extends FactBase {
   readonly lines: Lines;
 }
 
-/** The order of the facts. Wrong data ranks above work that waits, and all below an outage. */
+/**
+ * The harm of each anomaly, from 0 to 1, which orders the facts. Wrong data ranks above work that waits, and
+ * both below an outage.
+ */
 export const WORK_HARM: Record<Anomaly['type'], number> = {
   'two-owners': 0.5,
   'same-version': 0.5,
@@ -52,7 +59,7 @@ export async function observeWork(
   const { signal, deadlineMs = Infinity } = run.context;
   const outOfTime = { facts: [], gaps: ['the time ran out before ids were followed'] };
   if (performance.now() > deadlineMs) return outOfTime;
-  // Among selected records, ids would seem to stop and counters to skip.
+  // A reduced capture holds only some of the records, so ids would seem to stop and counters to skip.
   if (run.omitted.records > 0) return { facts: [] };
   const lines = await Lines.read(run);
   const counters = new Counters(lines);
@@ -93,7 +100,7 @@ export async function observeWork(
 
 function checkSteps(lines: Lines, family: Family): IdAnomaly[] {
   const routine = routineOf(family);
-  // Other ids may still pass through the same steps once each.
+  // Ids that are not known to name work get only two checks, and only if their routine has a closing step.
   if (!family.isWork)
     return routine.closing ? [...findRepeated(lines, routine), ...findStopped(lines.run, routine)] : [];
   return [
