@@ -1,4 +1,9 @@
-/** The answer of `find_differences`, as data and as text. */
+/**
+ * Builds the answer of `find_differences` from a comparison, and fits it to `max_bytes`. Each row is one
+ * difference between the bad group and the good group. A unit is one member of a group: a run, a stretch of
+ * time or a request. A kind is one type of line, span or metric. Folded rows merely follow from an earlier
+ * row, and are listed only if the caller raises `limit`.
+ */
 
 import { withoutDefaults } from '#common/arguments';
 import type { Omission } from '#common/omission';
@@ -23,9 +28,11 @@ interface Compared extends Pick<DifferenceAnswer, 'root' | 'unit'> {
 }
 
 const MAX_WARNINGS = 3;
-/** The verdict gives the place of a longer quote, and not a part of it. */
+/** For a longer quote, the verdict gives the file and line instead of the text. */
 const MAX_QUOTE_CHARS = 240;
-/** A call that repeats more than this of the caller's paths takes the room of the rows. */
+/**
+ * A larger follow-up call is left out, since repeating the caller's paths would take the room of the rows.
+ */
 const MAX_CALL_BYTES = 400;
 
 export function buildAnswer(outcome: Compared, args: DifferenceArguments): DifferenceAnswer {

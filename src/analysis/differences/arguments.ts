@@ -1,4 +1,8 @@
-/** The arguments and the answer of `find_differences`. */
+/**
+ * The schemas of the arguments and the answer of `find_differences`, which compares a bad group (with the
+ * problem) and a good group (without it). A unit is one member of a group: a run in a folder or a file, a
+ * request, or a stretch of time.
+ */
 
 import { z } from 'zod';
 import { number, omissions, place, rows, string, strings, text } from '#common/answer-fields';
@@ -42,7 +46,7 @@ export const findDifferencesOutput = z.object({
   verdict: string,
   root: string,
   unit: z.enum(UNITS),
-  /** The number of units in each. */
+  /** The number of units in each group. */
   groups: z.object({ bad: number, good: number }),
   /** `bad` and `good` are the two figures. `text` is a real line, or both lines of an order. */
   differences: rows({ what: string, bad: string, good: string, text, ...place }),

@@ -1,4 +1,12 @@
-/** The three comparisons: of runs, of two periods, and of requests. */
+/**
+ * The three comparisons of `find_differences`: of runs, of two periods, and of requests. Each divides the
+ * evidence into a bad and a good group of units (runs, stretches of time or requests), calls `contrast`, and
+ * returns the rows of the answer.
+ *
+ * An item is one line, span or metric point, and a kind is all items of one type. A side is the bad or the
+ * good input. A separation is a measurement that tells the groups apart. A row marked "untested" comes from a
+ * direct comparison, without the significance test.
+ */
 
 import { distinct } from '#common/collections';
 import { sumBy } from '#common/counting';
@@ -20,7 +28,7 @@ import { compareVersions } from './versions.ts';
 export interface Evidence {
   readonly sides: readonly Side[];
   readonly lines: LineStore;
-  /** Those of lines, spans and metrics. */
+  /** The kinds of lines, spans, metrics and failed tests. */
   readonly kinds: readonly ItemKind[];
   readonly context: RunContext;
 }
@@ -29,17 +37,21 @@ export interface Comparison extends Omit<Contrast, 'separations'> {
   readonly groups: { readonly bad: number; readonly good: number };
   /** The most telling first. */
   readonly rows: readonly PendingRow[];
-  /** Those that merely follow from one of `rows`. */
+  /** The differences that merely follow from one of `rows`. */
   readonly folded?: readonly PendingRow[];
   /** Whether the test found nothing, so that any row is from a direct comparison. */
   readonly hasOnlyUntested?: boolean;
 }
 
 const UNTESTED = 'untested: ';
-/** After this many tested rows come those of lines that are too rare for a test. */
+/** The untested rows (settings, versions and rare lines) are inserted after this many rows. */
 const BEFORE_RARE = 2;
+/** The most settings, versions and rare lines, each, that come among the leading rows. */
 const MAX_RARE = 3;
-/** A side with fewer items is one short run, whose stretches of time have nothing in common. */
+/**
+ * A side with fewer items is one short run. Its stretches of time are not alike, so it is compared as a
+ * whole.
+ */
 const MIN_PERIOD_ITEMS = 100;
 
 export async function compareRuns(evidence: Evidence, groups: Groups): Promise<Comparison> {
@@ -119,7 +131,7 @@ export async function comparePeriods(evidence: Evidence): Promise<Comparison> {
   return { ...rest, groups: sizesOf(stretches), rows, hasOnlyUntested: separations.length === 0 };
 }
 
-/** The changed versions that no other row tells. */
+/** The rows for changed versions that no separation or setting already shows. */
 function versionRows(
   { lines, kinds, sides }: Evidence,
   separations: readonly Separation[],
@@ -160,8 +172,9 @@ function settingRows(settings: readonly OddSetting[], sides: readonly Side[]): P
 const ROUTES = { minShare: 0.1, most: 3 };
 
 /**
- * If the bad requests have other routes than the good ones, the first row says so and the others compare within a route.
- * Otherwise everything that those routes do would be a difference.
+ * Compares the bad requests with the good ones. If the bad requests favor certain routes, the first row says
+ * so and the other rows compare requests within one route. Otherwise everything that those routes do would be
+ * a difference.
  */
 export async function compareRequests(
   { sides, context }: Pick<Evidence, 'sides' | 'context'>,
@@ -208,7 +221,7 @@ export async function compareRequests(
     ),
     ...showing([requests.entryOf(favored[0]?.bad[0] ?? 0)], sides),
   });
-  // The first rows of each route come before the further ones of any.
+  // Interleave the routes: the first row of each route, then the second row of each, and so on.
   const rows = within
     .flatMap(({ rows: testedRows, detectable }) =>
       detectable === undefined ? [] : testedRows.map((row, rank) => ({ row, rank })),

@@ -1,12 +1,25 @@
-/** Folds the differences between runs that merely follow from an earlier one, such as each step of a job that never ran. */
+/**
+ * Folds the differences between runs that merely follow from an earlier difference, such as each step of a
+ * job that never ran. A folded difference becomes a follower of the earlier one, and gets no row of its own.
+ *
+ * A separation is one difference between the bad and the good runs. Its `gap` is negative if the bad runs
+ * have less of it, and its `holders` are the bad runs that show it.
+ */
 
 import { errorWorth } from './fold.ts';
 import type { Separation } from './separation.ts';
 
-/** How many of each sort keep their rows. A step that is skipped or repeated says the same as the next; a new one may not. */
+/**
+ * How many differences of each sort keep their rows before later ones are folded. `less` is a missing step,
+ * `more` a repeated step, and `new` a step that only bad runs have. One skipped or repeated step says the
+ * same as the next, while a second new step may add something.
+ */
 const KEPT = { less: 1, more: 1, new: 3, order: 3, interleaving: 2 };
 
-/** Undefined for a value, a size or an error, which say more than that a run took another path. */
+/**
+ * The sort of a difference. A value, a size or an error has none and is never folded: it says more than that
+ * a run took another path.
+ */
 function sortOf({
   feature: { type, kinds },
   gap,
@@ -19,7 +32,10 @@ function sortOf({
   return type === 'presence' ? 'new' : 'more';
 }
 
-/** Whether it is no earlier than another, is in no bad run that lacks the other, and separates the groups no better. */
+/**
+ * Whether `later` may follow from `earlier`: it does not come first, is only in bad runs that have `earlier`,
+ * and separates the groups no better. The 1e-6 allows for rounding.
+ */
 function follows(later: Separation, earlier: Separation): boolean {
   return (
     later.when >= earlier.when &&
@@ -28,7 +44,7 @@ function follows(later: Separation, earlier: Separation): boolean {
   );
 }
 
-/** Keeps the order of the rows. */
+/** Returns the separations that keep a row, in their given order, each with its followers. */
 export function foldConsequences(separations: readonly Separation[]): Separation[] {
   const kept = new Map<Separation, { sort: string | undefined; followers: Separation[] }>();
   for (const separation of separations.toSorted((a, b) => a.when - b.when)) {

@@ -1,4 +1,15 @@
-/** Measures all features in two groups, and keeps those that tell them apart: one for each kind, the most telling first. */
+/**
+ * Measures all features in a bad and a good group, and keeps those that tell the groups apart, the most
+ * telling first.
+ *
+ * A unit is one member of a group: a run, a stretch of time or a request, as `scale` says. An item is one
+ * line, span or metric point, and a kind is all items of one type. A feature is something measured in each
+ * unit: a flag (true or false, such as "logs this line") or an amount. A probe measures several features in
+ * one pass.
+ *
+ * A cut is the threshold that splits a feature's values best. Its gap is the share of the bad units above the
+ * cut, minus that of the good units. A separation is a feature that passes, with its cut and an example.
+ */
 
 import { distinct, maxBy } from '#common/collections';
 import { sum } from '#common/counting';
@@ -20,7 +31,10 @@ import { type Column, type Cut, type Family, testColumns } from './significance.
 
 export interface Contrast {
   readonly separations: readonly Separation[];
-  /** See `TestResult`. If it is undefined, the groups were compared directly. */
+  /**
+   * The fewest bad units that must have a flag for the test to find it. Undefined if the groups are too small
+   * for a test, and were compared directly.
+   */
   readonly detectable: number | undefined;
   /** The number of bad units that were tested. */
   readonly tested: number;
@@ -36,7 +50,10 @@ export interface ContrastOptions {
   readonly isGiven?: ((kind: ItemKind, field: ItemField) => boolean) | undefined;
 }
 
-/** More units of a group make a difference no clearer. The figures of a row are of all. */
+/**
+ * Larger groups are sampled, since more units make a difference no clearer. A row's figures still count all
+ * units.
+ */
 const MAX_TESTED = 300;
 /** With fewer units in a group there is no test. */
 export const MIN_TESTED = 3;
@@ -44,16 +61,28 @@ export const MIN_TESTED = 3;
 export const MIN_GAP = 1 / 3;
 /** A feature whose shares differ by this much splits the units as a cause would. */
 const CLEAN_GAP = 0.85;
-/** A race is in all runs that fail, but does no harm in some others. */
+/**
+ * The least gap of a possible cause that every bad run has. It is below `CLEAN_GAP` because a race also
+ * occurs, without harm, in some good runs.
+ */
 const NECESSARY_GAP = 0.6;
-/** As shares of the items of a good run. */
+/**
+ * For ranking, a missing line counts as later by `MISSING_DELAY`, and a race as earlier by `RACE_LEAD`. Both
+ * are shares of the number of items in a good run; see `lateness`.
+ */
 const MISSING_DELAY = 0.25;
 const RACE_LEAD: Partial<Record<Feature['type'], number>> = { order: 0.05, interleaving: 0.01 };
 /** A shorter run counts as this many items, or a few stray lines would outweigh those shares. */
 const MIN_LENGTH = 20;
-/** The report of a test runner has no time, and comes last, in the order of its lines. */
+/**
+ * The `when` of an item without a time, such as a line of a test runner's report. Such items come last, in
+ * line order.
+ */
 const UNTIMED = 1e9;
-/** Neighboring stretches of time are alike, so that a drift passes the test. Without a test, only size tells. */
+/**
+ * An amount must differ by this factor between periods, because neighboring stretches of time are alike and a
+ * slow drift passes the test. The factor also applies when there is no test.
+ */
 const MIN_RATIO = 2;
 /** The time past the budget in which what was read is still measured. */
 const GRACE_MS = 5_000;
@@ -97,7 +126,7 @@ export async function contrast(groups: Groups, options: ContrastOptions): Promis
   const events = kinds.slice(0, done).filter(({ store }) => store.noun !== 'test');
   const pairing = pairKinds(scale === 'time' ? [] : events, units, scale === 'run');
   probesOfPairs(pairing).forEach(measure);
-  // Any two runs interleave differently somewhere, so several must show what is usual.
+  // Any two runs interleave differently somewhere, so several good runs must show what is usual.
   if (scale === 'run' && good.length >= MIN_TESTED) probesOfInterleavings(pairing, units).forEach(measure);
 
   const test = testColumns(measured, bad.length, good.length);
@@ -111,14 +140,15 @@ export async function contrast(groups: Groups, options: ContrastOptions): Promis
     if (column.family === 'interleaving' && cut.gap < 0 && !isClean(cut)) return [];
     if (!isFlag(column.feature) && (scale === 'time' || detectable === undefined) && column.ratio < MIN_RATIO)
       return [];
-    // Only a test can tell that a value differs between any two runs.
+    // A random-looking value differs between any two runs, which only a test would reveal.
     if (detectable === undefined && isRandom(column.feature)) return [];
     const holders = [...bad.keys()].filter((unit) =>
       cut.gap > 0 ? Number(column.values[unit]) >= cut.above : Number(column.values[unit]) <= cut.below,
     );
     return { ...column, ...cut, holders, ...exampleOf(column, cut, bad, good, scale) };
   });
-  // Without a test, an amount or an interleaving is the likeliest to differ by chance, and then a value without a name.
+  // Without a test, rows are ranked by how easily they differ by chance: amounts and interleavings (2) most,
+  // then values without a key (1), then other flags (0).
   const doubt = ({ feature }: Separation): number =>
     detectable !== undefined
       ? 0
@@ -149,7 +179,11 @@ function isRandom({ focus = '', type }: Feature): boolean {
   return type !== 'size' && !isVersionName(name) && withoutRandomWords(value) !== value;
 }
 
-/** A run that stops early has other medians and final numbers, only because it lacks the later lines. */
+/**
+ * Drops a size without a unit of measure if the bad runs also have fewer lines of its kind, and that count
+ * separates as well. A run that stops early has other medians and final numbers only because it lacks the
+ * later lines.
+ */
 function withoutRecounts(found: readonly Separation[]): Separation[] {
   const fewer = found.filter(({ feature, gap }) => feature.type === 'count' && gap < 0);
   const scores = new Map(fewer.map(({ feature, score }) => [feature.kinds[0], score]));
@@ -159,7 +193,9 @@ function withoutRecounts(found: readonly Separation[]): Separation[] {
   );
 }
 
-/** Whether it could be the cause: it separates the runs cleanly, or is an event that no bad run lacks. */
+/**
+ * Whether a separation could be the cause: it splits the runs cleanly, or is a flag that every bad run shows.
+ */
 function mayBeCause(separation: Separation, bad: number): boolean {
   return (
     isClean(separation) ||
@@ -181,15 +217,21 @@ function weightOf({ feature: { kinds, focus = '' }, gap }: Separation): number {
 
 const BAD_OUTCOME = /^error=(?!none)|(?:status|code)=[45]\d\d$/i;
 
-/** A line that is missing says less than the one that is there in its place, at about the same time. A race
- * comes before an effect of the same moment. */
+/**
+ * The position by which possible causes are ranked. A missing line is moved back, since the line that is
+ * there in its place says more. A race is moved forward, ahead of an effect of the same moment.
+ */
 function lateness({ when, feature, gap }: Separation): number {
   const isMissing =
     gap < 0 && (feature.type === 'presence' || feature.type === 'count' || feature.type === 'interleaving');
   return when + (isMissing ? MISSING_DELAY : -(RACE_LEAD[feature.type] ?? 0));
 }
 
-/** In a run the earliest difference is the likeliest cause. A period has no such order, and there the largest is first. */
+/**
+ * How rows are sorted. Among runs, the earliest difference is the likeliest cause. Between periods, errors
+ * come first, and then the largest ratio. Among requests, gaps are rounded to tenths, so that of two similar
+ * gaps the plainer feature wins.
+ */
 const ORDERS: Record<Scale, (a: Separation, b: Separation, bad: number) => number> = {
   run: (a, b, bad) =>
     Number(mayBeCause(b, bad)) - Number(mayBeCause(a, bad)) ||
@@ -199,14 +241,20 @@ const ORDERS: Record<Scale, (a: Separation, b: Separation, bad: number) => numbe
     Math.round(10 * Math.abs(b.gap)) - Math.round(10 * Math.abs(a.gap)) || plainness(a) - plainness(b),
 };
 
-/** A request that ends early lacks all later steps. The first that it lacks stands for them, after the other rows. */
+/**
+ * A request that ends early lacks all later steps. Only the first missing step keeps a row, after the other
+ * rows.
+ */
 function withFirstOmission(separations: readonly Separation[]): Separation[] {
   const omissions = separations.filter(({ feature, gap }) => feature.type === 'presence' && gap < 0);
   const first = maxBy(omissions.some(isClean) ? omissions.filter(isClean) : omissions, ({ when }) => -when);
   return [...separations.filter((separation) => !omissions.includes(separation)), ...(first ? [first] : [])];
 }
 
-/** The golden ratio keeps the choice from falling in step with a rotation among replicas. */
+/**
+ * Up to `MAX_TESTED` evenly spread units. Offsets by the golden ratio (0.618) keep the sample from falling in
+ * step with a rotation among replicas.
+ */
 function sampleOf(group: Group): Unit[] {
   const step = Math.max(1, group.length / MAX_TESTED);
   const length = Math.min(group.length, MAX_TESTED);
@@ -215,7 +263,10 @@ function sampleOf(group: Group): Unit[] {
   ).filter((unit) => unit !== undefined);
 }
 
-/** For a flag: of the mean number of items that have it. One is added to each sum, which may be zero. */
+/**
+ * The ratio between the groups' mean numbers of items that have a flag. 1 is added to each sum, which may be
+ * zero.
+ */
 function ratioOfCounts(counts: readonly number[], bad: number): number {
   const [ours = 1, theirs = 1] = [counts.slice(0, bad), counts.slice(bad)].map(
     (groupCounts) => (sum(groupCounts) + 1) / groupCounts.length,
@@ -227,11 +278,13 @@ function ratioOf(values: Float64Array, bad: number): number {
   const [low = 0, high = 0] = [values.subarray(0, bad), values.subarray(bad)]
     .map((groupValues) => Math.abs(median(groupValues.filter((value) => !Number.isNaN(value)))))
     .sort((a, b) => a - b);
-  // A rise from nothing has no ratio. It counts as one by the least that is reported, times its size if that is over 1.
+  // A rise from zero has no ratio. It counts as `MIN_RATIO`, times the higher median if that is over 1.
   return low > 0 ? high / low : high > 0 ? MIN_RATIO * Math.max(1, high) : 1;
 }
 
-/** The reading of a typical unit on its group's side of the cut. */
+/**
+ * Picks the items to quote from a typical bad unit on its group's side of the cut, or else from a good unit.
+ */
 function exampleOf(
   { feature, probe, values }: Pick<Separation, 'feature' | 'probe' | 'values'>,
   { above, below, gap }: Cut,
@@ -256,14 +309,16 @@ function exampleOf(
   const example = typical(bad, 0, gap > 0) ?? typical(good, bad.length, gap < 0);
   if (example === undefined) return { shown: [], unit: undefined, when: UNTIMED };
   const { unit, shown } = example;
-  // The rows of periods are not ordered by time, which would take a look at every kind for each.
+  // The rows of periods are not ordered by time, so `when`, which takes a pass over all kinds, is not
+  // computed.
   if (scale === 'time') return { shown, unit, when: UNTIMED };
   const showsAtEnd =
     feature.type === 'interleaving' || (feature.type === 'repeat' && feature.kinds.length === 1);
   const [kind, item] = (showsAtEnd ? shown.at(-1) : undefined) ?? example.first;
   const timeMs = kind.store.timeOf(item);
   if (Number.isNaN(timeMs)) return { shown, unit, when: UNTIMED + 1e-6 * kind.store.lineOf(item) };
-  // Items are counted, since a held message or a time-out stretches the time of a bad run.
+  // The position is measured in items and not in time, since a held message or a time-out stretches a bad
+  // run.
   return {
     shown,
     unit,

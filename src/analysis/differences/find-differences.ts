@@ -1,4 +1,11 @@
-/** From the arguments of `find_differences` to its answer. */
+/**
+ * The entry point of `find_differences`: checks the arguments, loads the input, chooses the comparison and
+ * builds the answer.
+ *
+ * Side 0 is `paths`, which has the problem, and side 1 is `baseline_paths`. With `where` there is one side,
+ * whose requests the conditions divide into bad and good. The unit is what is compared: a run (a folder or a
+ * file), a stretch of time or a request.
+ */
 
 import { relative, resolve, sep } from 'node:path';
 import { distinct, memoize } from '#common/collections';
@@ -45,7 +52,7 @@ export async function findDifferences(
   const given = [args.paths, ...(args.baseline_paths ? [args.baseline_paths] : [])];
   const traced: Traced[] = [];
   for (const [side, paths] of given.entries()) {
-    // The logs of two runs may be equal.
+    // Files with equal content are kept, since two runs may log the same.
     const request = {
       from: { paths },
       timezone,
@@ -107,7 +114,10 @@ const NAMES_SHOWN = 3;
 /** The output of a test runner has neither times nor a format, and is compared all the same. */
 const IGNORED_TOPICS: readonly WarningTopic[] = ['assumed-zone', 'no-times', 'plain-lines'];
 
-/** What a side has of messages between replicas, which are not compared one by one. */
+/**
+ * A warning about a side's messages between replicas, which are summarized (folded) and not compared one by
+ * one.
+ */
 function describeFolded(loaded: LoadedTable, side: number): string[] {
   const { folds, foldOf } = replicaTrafficOf(loaded);
   const told = folds.slice(0, NAMES_SHOWN).map((fold) => {
@@ -201,7 +211,7 @@ function chooseUnit(
         ? 'file'
         : 'time');
   if (unit !== 'folder') return { unit, runOf: (_, file) => (unit === 'file' ? file : '') };
-  // Beside a side of several runs, the folders of the other are the nodes of its one run.
+  // If only one side has a folder for each run, the other side is a single run whose folders are its nodes.
   const folders = [bad, good].map((layout, side) =>
     hasFolders[side] || !hasFolders[1 - side] ? folderOfRun(layout) : () => '',
   );

@@ -1,4 +1,10 @@
-/** Folds the features that tell the same into one row. */
+/**
+ * Merges the differences that say the same thing, so that each gets one row of the answer.
+ *
+ * A separation is a feature (something measured in each run, stretch of time or request) that tells the bad
+ * group from the good one. Its `gap` is negative if the bad group has less of it. A kind is one type of line,
+ * span or metric. An interleaving is an event that falls between two steps.
+ */
 
 import { isBanner, namesFailedTest } from '#catalog/tests/runners';
 import { maxBy, memoize } from '#common/collections';
@@ -24,8 +30,9 @@ function distanceMs({ shown }: Separation): number {
 }
 
 /**
- * One row for each kind or column of a table, for each value that several kinds have, and for each block of lines. Features that split the
- * units alike are not folded for that, since a cause and the failed assertion do.
+ * Keeps the strongest separation for each kind or table column, for each value that several kinds share, and
+ * for each block of lines. Two features are not merged just because they split the units alike, since a cause
+ * and the failed assertion do that too.
  * @param common the kinds that both groups have
  */
 export function fold(all: readonly Separation[], common: readonly ItemKind[]): Separation[] {
@@ -59,9 +66,9 @@ export function fold(all: readonly Separation[], common: readonly ItemKind[]): S
 }
 
 /**
- * Whether an interleaving says no more than a plainer feature that separates the groups as well: its event has another
- * order, is there in only one group, or is missing between the steps and has another count. A rare event
- * between steps that have moved themselves is part of that shift.
+ * Returns a test of whether an interleaving only restates a plainer feature that separates the groups as
+ * well. That is so if the event has another order, is in only one group, or is missing between the steps and
+ * has another count. It is also so if the event is rare and one of the steps has itself changed its order.
  */
 function restatements(all: readonly Separation[]): (interleaving: Separation) => boolean {
   const byKind = new Map<ItemKind | undefined, Separation[]>();
@@ -86,11 +93,18 @@ function restatements(all: readonly Separation[]): (interleaving: Separation) =>
   };
 }
 
+/** An event with fewer items in a unit is rare. */
 const MIN_FREQUENT = 3;
-/** Two features seldom apply to quite the same units. */
+/**
+ * A gap that is smaller by this much still separates as well, since two features seldom apply to quite the
+ * same units.
+ */
 const GAP_TOLERANCE = 0.1;
 
-/** `api-2` for both `upstream=api-2` and `node=api-2`. A short or common value means nothing without its name. */
+/**
+ * `api-2` for both `upstream=api-2` and `node=api-2`. A value under 3 characters, or one like `true`, means
+ * nothing without its key and keeps it.
+ */
 function foldedLabel(label = ''): string {
   const value = label.slice(label.indexOf('=') + 1);
   return value.length >= 3 && !/^(?:true|false|null|none)$/i.test(value) ? value : label;
@@ -105,7 +119,11 @@ export function errorWorth(text: string): number {
   return ERROR_WORDS.filter((words) => words.test(text)).length;
 }
 
-/** Lines that the same units have, with no common line between them and with one time or none, are a report. Its error stands for it. */
+/**
+ * Keeps one line of each block, such as a printed stack trace: the line that states the error best. A block
+ * is nearby lines that the same units have, with one time or none, and with no line between them that both
+ * groups have.
+ */
 function foldBlocks(separations: readonly Separation[], common: readonly ItemKind[]): Separation[] {
   const placed = separations.flatMap((separation) =>
     separation.shown.map(([{ store }, item]) => {
@@ -144,7 +162,10 @@ function foldBlocks(separations: readonly Separation[], common: readonly ItemKin
   return chosen.flatMap((candidate) => (isNamed && headings.has(candidate) ? [] : candidate.separation));
 }
 
-/** The name of a failed test says more than a word of failure, and less than an exception. A heading says nothing. */
+/**
+ * How well a line stands for its block. A failed test's name (1.5 or more) ranks above a word of failure (1).
+ * A line such as `AssertionError`, which also names an exception, gets 2. A heading (-1) is last.
+ */
 function reportWorth(text: string): number {
   if (namesFailedTest(text)) return Math.max(1, errorWorth(text)) + 0.5;
   return isBanner(text) ? -1 : errorWorth(text);

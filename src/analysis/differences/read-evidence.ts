@@ -1,4 +1,8 @@
-/** The evidence of one or two sides: their lines, spans, metrics and failed tests. */
+/**
+ * Collects the evidence for a comparison: the lines, spans, metrics and failed tests of one or two sides (the
+ * bad and the good input), sorted into kinds. A kind is all items of one type, such as the spans of one
+ * operation.
+ */
 
 import type { RunContext } from '#common/run-context';
 import { UserError } from '#common/user-error';
@@ -18,12 +22,12 @@ import { readTests } from './evidence/tests.ts';
 
 interface Options {
   readonly context: RunContext;
-  /** Gets what could not be read. */
+  /** Receives a clause for each part of the input that could not be read. */
   readonly gaps: string[];
   readonly warnings: string[];
 }
 
-/** @param inputs that of each side */
+/** @param inputs the loaded telemetry of each side */
 export async function readEvidence(
   sides: readonly Side[],
   inputs: readonly Telemetry[],
@@ -39,7 +43,7 @@ export async function readEvidence(
       .map((trace) => traceOf(buildTree(store.getSpans(trace)), operations, side > 0));
   });
   const series = inputs.map((input) => seriesOf(input, options));
-  // The requests of one side have no test as their outcome.
+  // With a single side, requests are compared, and failed tests say nothing about them.
   const tests = sides.length > 1 ? await readTests(sides) : { sides, kinds: [], gaps: [] };
   options.gaps.push(...tests.gaps);
   const logged = await evidenceOf(tests.sides, traces.flat(), options.context);

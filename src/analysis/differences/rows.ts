@@ -1,4 +1,9 @@
-/** Words a separation as a row. Its two figures are counted over all units of the groups. */
+/**
+ * Words a separation (a measured feature that tells the bad group from the good one) as a row of the answer.
+ * The row's two figures count all units (runs, stretches of time or requests), even if the test used a
+ * sample. A flag is a feature that is true or false; any other feature is an amount, which the row states
+ * with a threshold.
+ */
 
 import { posix } from 'node:path';
 import { duration, grouped, percent } from '#common/format-numbers';

@@ -1,4 +1,8 @@
-/** Compares the `key=value` pairs of lines that a process logs once, such as its settings. No test can see those. */
+/**
+ * Compares the `key=value` pairs of lines that a process logs once, such as its settings. These lines are too
+ * rare for the significance test. The parties that are compared are replicas, or the two sides (the bad and
+ * the good input). An item is one line, and a kind is all lines of one type.
+ */
 
 import { loadCatalog } from '#catalog/patterns/load-catalog';
 import { distinct, maxBy, tally } from '#common/collections';
@@ -12,7 +16,7 @@ import { type LineStore, rowOf } from './evidence/line-store.ts';
 /** A setting in which one party differs from all others. */
 export interface OddSetting {
   readonly key: string;
-  /** As the lines have it, masked. */
+  /** The value of the party that differs, as its line has it, masked. */
   readonly odd: Written;
   readonly others: readonly Written[];
 }
@@ -23,23 +27,27 @@ interface Written {
   readonly example: Example;
 }
 
-/** A process that restarts logs its settings again. */
+/**
+ * A line of settings may occur this often for each node, since a process that restarts logs its settings
+ * again.
+ */
 export const MAX_PER_NODE = 3;
-/** The lines of this many rare records are read, the earliest of each file first. */
+/** At most this many rare records are read, the earliest of each file first. */
 const MAX_RECORDS = 3_000;
 const MAX_LINE_CHARS = 4_000;
-/** These lines of a file are taken for settings however they are worded. */
+/** The first lines of a file, up to this number, count as settings however they are worded. */
 const FIRST_LINES = 3;
 const settingsWording = once(
   () => new RegExp(`^.{0,60}?\\b(?:${loadCatalog().words.settings.join('|')})`, 'i'),
 );
 const PAIR = /([A-Za-z][\w.-]{0,60})(?:=| = |: (?!\S{0,60}[=:]))("[^"]{0,300}"|[^\s,;]{1,300})/g;
-/** A value that names a program's own state, or who it is. */
+/** Matches a key whose value identifies a process or its place, and so differs among healthy replicas. */
 const IDENTITY =
   /(?:^|[._-])(?:id|name|host|hostname|node|member|instance|pod|addr|address|ip|listen|bind|dir|path|file|role|rank|index)$/i;
 
 /**
- * Among two parties either may be the odd one. Among more, all others must agree.
+ * Finds the settings in which exactly one party differs. Of two parties either may be the odd one; of more,
+ * all others must agree.
  * @param partyOf who is compared: a replica or a side
  */
 export function compareSettings(
@@ -99,7 +107,8 @@ export function compareSettings(
     const [odd, ...further] = camps.filter((camp) => camp !== others).flat();
     return odd === undefined || further.length > 0 ? [] : { key, odd, others };
   });
-  // Several numbers that differ in one line are measurements, and so is one whose line has nothing else that agrees.
+  // A differing number is a setting only if its line has other pairs, and no other number that differs.
+  // Otherwise it is probably a measurement.
   const differing = tally(found.flatMap(({ odd }) => (isNumber(odd) ? odd.example[1] : [])));
   const written = tally(pairs.map(({ example }) => example[1]));
   return found.filter(

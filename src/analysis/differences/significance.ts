@@ -1,6 +1,11 @@
 /**
- * The one test. Each feature is scored at its best cut, by how improbable that table of counts is (Fisher). It passes if
- * shuffled labels seldom give any feature such a score, which allows for the search among features and cuts.
+ * The significance test for all features. A feature has a value in each unit (a run, a stretch of time or a
+ * request), and each unit is bad or good. A flag is a feature with the values 0 and 1.
+ *
+ * A cut is a threshold on a feature's values, and gives a 2×2 table: bad or good, above or below. Each
+ * feature is scored at its best cut, by how improbable that table is (as in Fisher's exact test). A feature
+ * passes if shuffling the bad and good labels seldom gives any feature such a score. This corrects for the
+ * search among many features and cuts.
  */
 
 import { memoize } from '#common/collections';
@@ -24,7 +29,7 @@ export interface Cut {
 }
 
 export interface TestResult {
-  /** For each column. Undefined if it has one value, or values in one group only. */
+  /** The best cut of each column. Undefined if the column has one value, or values in one group only. */
   readonly cuts: readonly (Cut | undefined)[];
   passes(column: number): boolean;
   /** The fewest bad units in which a flag that no good unit has would pass. Undefined if not even all would do. */
@@ -96,7 +101,8 @@ function limitFor(all: readonly Ranking[], alpha: number, isBad: Uint8Array, sco
     1,
     sumBy(rankings, ({ steps }) => steps.length),
   );
-  // A tail has two directions, and a few times the probability of its first table.
+  // The 2 is for the two tails. The 1 is a factor of e, since a tail is a few times as probable as its first
+  // table.
   const bonferroni = Math.log((2 * cuts) / alpha) + 1;
   if (SHUFFLES * sumBy(rankings, ({ units }) => units.length) > MAX_STEPS) return bonferroni;
   // The seed is fixed, so that the same input gives the same answer.
@@ -112,7 +118,7 @@ function limitFor(all: readonly Ranking[], alpha: number, isBad: Uint8Array, sco
 }
 
 class Scorer {
-  /** Those of the cut that `best` found last. */
+  /** The position and the gap of the cut that `best` found last. */
   step = 0;
   gap = 0;
   readonly #logFactorials: Float64Array;
@@ -122,7 +128,10 @@ class Scorer {
     for (let i = 1; i <= units; i++) this.#logFactorials[i] = (this.#logFactorials[i - 1] ?? 0) + Math.log(i);
   }
 
-  /** For `badInside` bad units among `inside`, of `bad` among `all`. */
+  /**
+   * The negative log of the chance that `inside` units, drawn from `all` of which `bad` are bad, include
+   * exactly `badInside` bad ones.
+   */
   score(all: number, bad: number, inside: number, badInside: number): number {
     return (
       this.#logChoose(all, inside) -

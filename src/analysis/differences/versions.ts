@@ -1,4 +1,8 @@
-/** Compares the versions of software that two sides name. Most are logged once, so no test can see them. */
+/**
+ * Compares the versions of software that the lines of two sides (the bad and the good input) name. Most
+ * versions are logged once, too rarely for the significance test. An item is one line, a form is all lines
+ * that differ only in their variable parts, and a kind holds similar forms of one service.
+ */
 
 import { firstOfEach } from '#common/collections';
 import { compactText } from '#telemetry/table/record-body';
@@ -79,7 +83,10 @@ export function compareVersions(store: LineStore, kinds: readonly ItemKind[]): C
   return firstOfEach(changes, ({ bad, good }) => `${bad} ${good}`);
 }
 
-/** Each version in a text, with the last words before it that follow any earlier one. */
+/**
+ * Each version in a text, with the words just before it. These words never reach back past the previous
+ * version.
+ */
 function versionsIn(text: string): [words: string, version: string][] {
   let from = 0;
   return [...text.matchAll(CANDIDATE)].flatMap(({ 0: version, index }) => {

@@ -1,4 +1,8 @@
-/** Selects the bad requests by the conditions of `where`. */
+/**
+ * Divides requests into a bad and a good group by the conditions of the `where` argument, such as
+ * `duration_ms>1000`. It also tells which fields only restate a condition (`isGiven`), since those differ
+ * between the groups by definition. An item is one line or span, and a kind is all items of one type.
+ */
 
 import { memoize } from '#common/collections';
 import { UserError } from '#common/user-error';
@@ -9,7 +13,10 @@ import type { Evidence } from './compare.ts';
 import type { ItemField, ItemKind, Store } from './evidence/evidence.ts';
 import { type Judge, Requests } from './groups/requests.ts';
 
-/** These say how a request as a whole went, so the spans within it are not tested for them alone. */
+/**
+ * These fields describe a request as a whole. If the conditions name no others, the spans inside a request
+ * are not tested.
+ */
 const OUTCOMES = new Set(['duration_ms', 'status', 'outcome', 'error']);
 /** A field that agrees with that of a condition in this many items is the same under another name. */
 const COMPARED_ITEMS = 50;
@@ -68,7 +75,10 @@ export function selectRequests(
   return { requests, isGiven };
 }
 
-/** Whether a field has the text of another, or its number in another unit. */
+/**
+ * Whether a field has the same text as a condition's field, or the same number in another unit, such as
+ * seconds for milliseconds.
+ */
 function isAlias(
   { items }: ItemKind,
   field: ItemField,

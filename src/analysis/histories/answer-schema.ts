@@ -1,4 +1,7 @@
-/** The answer of `check_history`. */
+/**
+ * The schema of the answer of `check_history`. A history is a record of the operations that clients invoked
+ * and of their results. An anomaly is behavior in it that a correct system would not show.
+ */
 
 import { z } from 'zod';
 import {

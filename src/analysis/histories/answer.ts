@@ -1,3 +1,7 @@
+/**
+ * Links each type of anomaly that `check_history` finds to a failure pattern of the catalog, and fits the
+ * answer to its size limit. Names such as G0 and G1c are those of Adya's isolation anomalies.
+ */
 import { jsonBytes } from '#common/safety/safe-output';
 import { fitToSize, MAX_ANSWER_BYTES } from '#common/size/fit-to-size';
 import type { HistoryAnomalyRow, HistoryAnswer } from './answer-schema.ts';

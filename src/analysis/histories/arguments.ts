@@ -1,3 +1,7 @@
+/**
+ * The arguments of `check_history`, which checks a history (the operations that clients invoked, and their
+ * results) against a model: the data type or workload that says which results are correct.
+ */
 import { z } from 'zod';
 import { anyOfParam, maxBytesParam, OBJECT } from '#common/arguments';
 import { flag } from '#common/flags';

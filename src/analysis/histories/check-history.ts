@@ -1,3 +1,8 @@
+/**
+ * The entry point of `check_history`: loads a history (the operations that clients invoked, and their
+ * results), chooses the model that says which results are correct, runs that model's checker and builds the
+ * answer. An operation's `f` is the name of its function, such as `read`.
+ */
 import { counted } from '#common/plural';
 import type { RunContext } from '#common/run-context';
 import { UserError } from '#common/user-error';

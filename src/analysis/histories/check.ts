@@ -1,3 +1,7 @@
+/**
+ * What all checkers of histories share: the form of a result, the list of anomalies, and the limits on time
+ * and memory. A history is a record of the operations that clients invoked and of their results.
+ */
 import { setImmediate } from 'node:timers/promises';
 import { increment } from '#common/counting';
 import type { ClientOperation } from './operation.ts';

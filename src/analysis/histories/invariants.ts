@@ -1,3 +1,8 @@
+/**
+ * The checkers for workloads whose history (the operations of clients, with their results) can be checked
+ * against an invariant, without a search for an order: bank, counter, long fork and grow-only set. An
+ * operation's outcome is `ok`, `fail` (it had no effect) or `info` (it may have had one).
+ */
 import { tally } from '#common/collections';
 import { highestFirst } from '#common/counting';
 import { counted, plural } from '#common/plural';

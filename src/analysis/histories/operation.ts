@@ -1,3 +1,8 @@
+/**
+ * The events and operations of a history, which is a record of what clients invoked and what they got back.
+ * `f` is the name of an operation's function, and `process` its client. Also resolves the aliases of function
+ * names, formats operations and groups them by key.
+ */
 import { quoteLine } from '#common/safety/quote-line';
 import { UserError } from '#common/user-error';
 import { formatValue, type HistoryValue, isList } from './value.ts';

@@ -1,3 +1,7 @@
+/**
+ * Draws the few operations of a counterexample as a text diagram, so that a reader can see which of them
+ * overlapped.
+ */
 import { cleanName } from '#common/safety/clean-text';
 import { truncateText } from '#common/shorten';
 import { type ClientOperation, describeOperation } from './operation.ts';

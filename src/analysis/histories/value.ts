@@ -1,3 +1,8 @@
+/**
+ * The values in a history of operations, in one form for both EDN (the data format of Jepsen) and JSON, with
+ * functions to compare and print them.
+ */
+
 /** A value read from EDN or JSON. Keywords, symbols and map keys are strings. */
 export type HistoryValue =
   null | boolean | number | string | readonly HistoryValue[] | ReadonlyMap<string, HistoryValue>;

@@ -1,4 +1,12 @@
-/** The analysis behind `analyze_metrics`: runs each step and assembles the answer. */
+/**
+ * The analysis behind `analyze_metrics`: checks thresholds, fits costs against size, finds anomalies and
+ * outliers, ranks the suspects and assembles the answer.
+ *
+ * A signal is a series as it is analyzed, so a counter becomes its rate. A subject is a signal with its
+ * window (the time in question) and its baseline. An anomaly is a change over time, and an outlier is a node
+ * that differs from its peers. The `table` has a `Difference` for each finding, whose `harm` is its weight in
+ * the ranking of suspects.
+ */
 
 import { maxBy, memoize, soleItem } from '#common/collections';
 import { sumBy } from '#common/counting';
@@ -125,7 +133,8 @@ export async function analyzeSeries(
   const subjects: Subject[] = [];
   const changes: Anomaly[] = [];
   const interruptions: Anomaly[] = [];
-  // The few rates of failure do not have to outweigh the noise of all other series.
+  // The more series are tested, the stricter the test. Failure rates are counted apart, so that many other
+  // series do not hide them.
   const rates = Math.max(1, signals.filter(isRateOfFailure).length);
   for (const signal of signals) {
     if (!(await hasTime())) break;
@@ -134,7 +143,8 @@ export async function analyzeSeries(
     subjects.push(subject);
     if (!looksForChanges || isOfSdk(signal.series)) continue;
     const change = findLevelChange(subject, isRateOfFailure(signal) ? rates : signals.length);
-    // A search of the whole series always finds something that is nearly significant.
+    // An insignificant change is kept only if there is a baseline, since a search of a whole series always
+    // finds a near miss.
     if (change && (change.isSignificant || subject.baseline)) changes.push(change);
     interruptions.push(
       ...findInterruptions(signal, time, dataEnds.get(signal.series.file) ?? 0, signals.length),
@@ -147,7 +157,8 @@ export async function analyzeSeries(
   const found = [...changes, ...mergeInterruptions(interruptions, signals)];
   const rows = anomalyRows(found, signals);
   const focus = focusOf(signals, sinceMs);
-  // A change in the harmless direction is often the recovery from an earlier problem.
+  // Harm decides the order, and the score counts a tenth: a large change in the harmless direction is often
+  // only a recovery.
   const importance = memoize((anomaly: Anomaly): number => {
     const row = rows.get(anomaly);
     return (row ? row.harm * timeliness(row, focus) : 0) + anomaly.score / 10;
@@ -269,8 +280,8 @@ function focusOf(signals: readonly MetricSignal[], sinceMs: number | undefined):
 }
 
 /**
- * The services at fault. If all nodes are of one service, the nodes are ranked. Weak ones are listed only for a given
- * time, or where nothing measures harm.
+ * Ranks the services that may be at fault, or the nodes if all belong to one service. If even the best score
+ * is below `ALARMING`, suspects are listed only if the caller gave `since`, or no series measures harm.
  */
 function suspectRows(
   table: readonly Difference[],
@@ -306,6 +317,10 @@ function isRateOfFailure(signal: MetricSignal): boolean {
   return min < max && fullScaleOf(series, max) !== undefined;
 }
 
+/**
+ * The sort key of a fit: the index of its complexity class. An undecided fit ranks just above its mildest
+ * candidate.
+ */
 function steepness({ best_fit, candidates = [] }: ScalingRow): number {
   const classes = best_fit === 'undecided' ? candidates : [best_fit];
   return classes.length === 0

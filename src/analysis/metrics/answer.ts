@@ -1,4 +1,4 @@
-/** Cuts the answer of `analyze_metrics` to size. */
+/** Cuts the answer of `analyze_metrics` to its size limit, by dropping rows from the ends of its lists. */
 
 import { tally } from '#common/collections';
 import { jsonBytes } from '#common/safety/safe-output';
@@ -41,7 +41,7 @@ export function fitAnswer(
   call: Record<string, unknown>,
 ): MetricsAnswer {
   const isExempt = (name: ListName): boolean => name === 'thresholds' || name === 'warnings';
-  // The list of each row that may be shown, from the first row to give way to the last.
+  // The list name of each row that may be shown, in the order in which the rows are dropped.
   const rows = LISTS.flatMap((name) =>
     answer[name]
       .slice(0, isExempt(name) ? Infinity : limit)
@@ -55,6 +55,7 @@ export function fitAnswer(
       ? { limit: Math.max(limit, 100), max_bytes: MAX_ANSWER_BYTES }
       : { limit: MAX_LIMIT, output_path: 'metrics-report.md' };
   const see = { tool: 'analyze_metrics', arguments: { ...call, ...more } };
+  // The follow-up call repeats the caller's arguments, and may take at most a fifth of the answer.
   const hasCall = maxBytes < Infinity && jsonBytes(see) < maxBytes / 5;
   return fitToSize(maxBytes, {
     caps: { rows: rows.length, verdictChars: answer.verdict.length },

@@ -1,3 +1,4 @@
+/** The arguments of `analyze_metrics`, for both the MCP tool and the command line. */
 import { z } from 'zod';
 import { maxBytesParam } from '#common/arguments';
 import { flag } from '#common/flags';

@@ -1,4 +1,9 @@
-/** Where no calls are known, infers from traffic which services a waiting one calls. */
+/**
+ * Guesses which services a service with slow outgoing calls is calling, so that they can be ranked as
+ * suspects. A callee's traffic rises and falls with its caller's. A row (`Difference`) is one finding for the
+ * ranking, and its `harm` is its weight. The measure `transit` is the latency of a service's outgoing calls,
+ * and `time` that of the requests it serves.
+ */
 
 import { mean, sampleCorrelation } from 'simple-statistics';
 import { firstOfEach } from '#common/collections';
@@ -11,8 +16,12 @@ import { valueAt } from './correlations.ts';
 import { shortName, twoDecimals } from './describe.ts';
 import type { Anomaly } from './detect/anomalies.ts';
 
+/** A series needs `min` points for a correlation. Only the last `max` are used. */
 const POINTS = { min: 20, max: 200 };
-/** Above the maximum, two series are copies of one, such as that of a shared host. */
+/**
+ * The correlation that suggests a call. Above the maximum, two series are copies of one, such as that of a
+ * shared host.
+ */
 const R = { min: 0.3, max: 0.9999 };
 
 /** The other services whose traffic changes from point to point with that of the caller, each by one of its series. */
@@ -43,8 +52,9 @@ function findCallees(
 const MAX_CALLERS = 3;
 
 /**
- * A slow network shows only in the latency of the callers' own calls. Unless another service is slow itself, each that they may call gets a row as the
- * other end, which weighs more the more of them may call it.
+ * A row for each service that the waiting callers may call, since a slow network shows only in the callers'
+ * latency. The row weighs more if more callers point to it. A caller counts as waiting from half of the worst
+ * harm. There are no rows if another service is itself slow, with over three quarters of that harm.
  */
 export function calleeRows(
   rows: ReadonlyMap<Anomaly, Difference>,

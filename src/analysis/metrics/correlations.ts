@@ -1,4 +1,8 @@
-/** Lagged correlation among the series that changed: which moved together, and which first. */
+/**
+ * Finds which of the series that changed moved together, and which moved first, by correlating each pair at
+ * several time lags. An anomaly is one change of a series, and a signal is the series as analyzed, with
+ * counters as rates.
+ */
 
 import { sampleCorrelation } from 'simple-statistics';
 import { countBelow } from '#common/binary-search';
@@ -64,7 +68,8 @@ function correlate(anomaly: Anomaly, other: Anomaly): CorrelationRow | undefined
   if (best === undefined || Math.abs(best.r) < MIN_R) return undefined;
   // A link that drives both trends moves the fluctuations the same way.
   if (isDifferenced && best.r * directionOf(anomaly) * directionOf(other) < 0) return undefined;
-  // Fisher's z, against the best of this many lags arising by chance.
+  // Fisher's z, in standard deviations. The limit is 3 (4 for trends) and not the usual 2, since the best of
+  // many lags was picked.
   const score = Math.atanh(Math.min(1, Math.abs(best.r))) * Math.sqrt(x.length - Math.abs(best.lag) - 3);
   if (!(score > (isDifferenced ? 4 : 3))) return undefined;
   const [first, second] = (best.lag < 0 ? [b, a] : [a, b]).map(({ series }) => shortName(series.id));
@@ -89,7 +94,10 @@ export function valueAt({ times, values }: MetricSignal, time: number): number {
   return values[isEarlierNearer ? next - 1 : next] ?? 0;
 }
 
-/** Second differences, which remove straight and gently curved trends. Rounding errors count as none. */
+/**
+ * Second differences, which remove straight and gently curved trends. They are set to zero if they never
+ * change sign, or are rounding errors (under 1e-4 of the range).
+ */
 function fluctuations(values: readonly number[]): number[] {
   const bends = values.slice(2).map((value, i) => value - 2 * (values[i + 1] ?? 0) + (values[i] ?? 0));
   const range = Math.max(...values) - Math.min(...values);

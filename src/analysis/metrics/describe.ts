@@ -1,4 +1,8 @@
-/** Numbers, times and anomalies as an answer shows them. */
+/**
+ * Formats numbers, times and anomalies for the answer of `analyze_metrics`. An anomaly is one change of a
+ * series, from the level `before` to the level `during`. A signal is a series as analyzed, with counters as
+ * rates. A series' clock is dates (`epoch`), time since the start (`elapsed`) or row numbers (`rows`).
+ */
 
 import { counted } from '#common/plural';
 import { truncateText } from '#common/shorten';
@@ -123,7 +127,7 @@ function formatQuantity(value: number, unit = ''): string {
     factor,
   };
   const amount = (value * factor) / scale.factor;
-  // A success rate differs in its fourth digit.
+  // A percentage gets four digits, since a success rate such as 99.95% differs only in the last.
   const digits =
     Math.abs(amount) >= 1000 ? Math.round(amount) : Number(amount.toPrecision(base === '%' ? 4 : 3));
   return `${digits}${scale.name.replace(/^(?=\w)/, ' ')}`;

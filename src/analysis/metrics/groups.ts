@@ -1,4 +1,11 @@
-/** Percentiles by series, node and group, and nodes that stand out from their peers. */
+/**
+ * Computes percentiles by series, node and group (a node's service), and finds outliers: nodes that differ
+ * from their peers. Peers are the nodes that report the same quantity and do the same work.
+ *
+ * A subject is a series with its window, the points in the time in question. A signal's role says what it
+ * measures, and its quantum is the change that one event makes. An outlier's row (`Difference`) enters the
+ * ranking of suspects with the weight `harm`.
+ */
 
 import { sumBy } from '#common/counting';
 import { limitFor, MIN_FACTOR } from '#common/statistics/change-test';
@@ -67,7 +74,7 @@ function resample(sorted: Float64Array, count: number): Float64Array {
 
 /** A node or a group whose median is far from those of its peers. */
 export interface Outlier {
-  /** A series of the one that is farthest. */
+  /** A series of the node or group that is farthest from its peers. */
   readonly signal: MetricSignal;
   /** The level of the nearest of the others. */
   readonly peerLevel: number;
@@ -92,7 +99,10 @@ function measureOf(series: Series): string {
   return shortName(values.length > 0 ? `${series.metric} (${values.join(', ')})` : series.metric);
 }
 
-/** The series of one metric. Values in other units, and the quantiles of a summary, must not be pooled. */
+/**
+ * The name under which series are pooled. It includes a `quantile` or `le` label, since different quantiles
+ * or buckets must not be pooled.
+ */
 function metricOf(signal: MetricSignal): string {
   const { metric, labels } = signal.series;
   const part = ['quantile', 'le'].find((name) => Object.hasOwn(labels, name));
@@ -143,7 +153,7 @@ export function groupRows(subjects: readonly Subject[], outliers: readonly Outli
   return rows.sort((a, b) => a.rank - b.rank).map(({ build }) => build);
 }
 
-/** A smaller difference in a rate of errors or successes is within any budget. */
+/** A rate of errors or successes must differ by one percentage point. Less is within a usual error budget. */
 const MIN_SHARE_GAP = 0.01;
 
 /** Compares each series with the same series on the other nodes and versions of its service. */
@@ -168,7 +178,7 @@ function sharedLabels({ node, group, labels }: Series): [string, string][] {
   );
 }
 
-/** Such a name states a role: `leaf4` is no peer of `spine1`. */
+/** Matches a numbered name, whose stem states a role: `leaf4` is no peer of `spine1`. */
 const NUMBERED = /^[a-z][a-z_-]{0,60}\d{1,3}$/i;
 
 /** Equal for the same quantity on nodes that do the same work. Different services are not peers. */
@@ -207,7 +217,7 @@ function outlierAmong(family: readonly Subject[], tried: number): Outlier | unde
   if (!isBrief && full === undefined && family.every(isTally)) return undefined;
   const origin = first.role === 'success' ? (full ?? 0) : 0;
   const usual = Math.abs(median(peers.map(({ values }) => median(values))) - origin);
-  // The zeros of sound peers are whole numbers, but count nothing if another has fractions.
+  // Healthy peers have only zeros, which look like counts. If any peer has fractions, the metric is a share.
   const isErrorShare =
     first.role === 'errors' && peers.some(({ signal }) => !signal.isRate && signal.quantum === 0);
   const apartAt = (isLow: boolean): Apart<SeriesPeer> | undefined =>
@@ -242,18 +252,24 @@ function isTally({ signal: { series, isRate, quantum, role }, window }: Subject)
 }
 
 const LATENCY = /latency|duration|delay|lag|_ms$|seconds$/i;
-/** They are chosen, not fitted. A `slight` difference is too common in healthy systems for the page of a diagnosis. */
+/**
+ * The harm of each sort of outlier. The weights are chosen by judgment, not fitted to data. A `slight`
+ * difference is too common in healthy systems to be shown in a diagnosis.
+ */
 const HARM = { errors: 0.6, time: 0.3, timeByRatio: 0.15, notable: 0.4, slight: 0.1 };
-/** More slow nodes than this share, or than one, are more likely a role, such as a stage of a pipeline. */
+/**
+ * If more than one node and more than this share are slow, they more likely have another role, such as a
+ * stage of a pipeline.
+ */
 const MAX_SLOW_SHARE = 0.125;
 const OF_REQUESTS = /latency|request|response/i;
 /**
- * Among a few nodes, one differs in some of its many gauges at any time. So a gauge needs this many peers or this ratio,
- * and a share of a limit must be at least this one.
+ * Among a few nodes, some gauge always differs by chance. So a gauge is notable only with `peers` peers, or
+ * at `ratio` times their level. A utilization must reach `share` of its limit.
  */
 const NOTABLE = { peers: 4, ratio: 10, share: 0.5 };
 
-/** A node that serves next to nothing is told if its peers serve at least this many requests. */
+/** A nearly idle node is reported only if its peers serve at least this many requests. */
 const MIN_SERVED = 1;
 
 /** The row of a replica or a version whose level differs from that of its peers all the time. */
@@ -279,7 +295,8 @@ export function outlierRow(outlier: Outlier): Difference {
   };
   if (isWorse && (role === 'errors' || (role === 'success' && !isHeadroom(series.metric))))
     return { ...common, measure: 'errors', harm: HARM.errors, scope: 'own' };
-  // Many slow ones may be waiting for the others, so they are only stated. In a job, they may be one of its stages.
+  // If many nodes are slow, they may be waiting for the others, so they only count as contributing. This
+  // applies only to request latencies: in a job, the slow nodes may be one of its stages.
   if (role === 'latency' && isWorse && !isFew && OF_REQUESTS.test(series.metric))
     return { ...common, measure: 'time', harm: HARM.notable, scope: 'contributing' };
   if (role === 'latency') {

@@ -1,4 +1,9 @@
-/** Requests that fail from the first point on. No change shows them, nor do peers that fail too or omit their zeros. */
+/**
+ * Finds requests that fail from a series' first point on. The search for changes cannot see these, and the
+ * comparison of nodes misses them if the peers fail too or omit their zero counts. A subject is a series with
+ * its points in the time in question. Each finding is a `Difference`, which enters the ranking of suspects
+ * with the weight `harm`.
+ */
 
 import { sumBy } from '#common/counting';
 import { counted } from '#common/plural';
@@ -10,9 +15,12 @@ import { quantityOf, shortName } from './describe.ts';
 import type { Subject } from './detect/anomalies.ts';
 import { placeOf } from './metric-rows.ts';
 
-/** That of a replica with more errors than its peers. */
+/** The same harm as that of a replica with more errors than its peers. */
 const HARM = 0.6;
-/** The share of failed requests that needs no comparison, and the one that counts beside peers without any. */
+/**
+ * The share of failed requests that is reported: `alone` by itself, and `besidePeers` if `MIN_PEERS` peers
+ * have no failures.
+ */
 const SHARE = { alone: 0.5, besidePeers: 0.05 };
 const MIN_PEERS = 2;
 const SUCCESS = /succe(?:ss|eded)|availability|^up$/i;
@@ -67,7 +75,10 @@ function failedCounts(same: readonly Subject[]): [Subject, string][] {
   });
 }
 
-/** The series of a rate of successes or errors that never leaves the bad half of its scale, if most series do so. */
+/**
+ * The success or error rates that never leave the bad half of their scale, provided that at least half of the
+ * metric's series are like that.
+ */
 function failedShares(same: readonly Subject[]): [Subject, string][] {
   const failing = same.filter(({ signal: { role, series, isRate }, window: { sorted } }) => {
     const [min = 0, max = 0] = [sorted[0], sorted.at(-1)];

@@ -1,4 +1,10 @@
-/** The rows of the table that metrics give: each change in the harmful direction, sized by its harm. */
+/**
+ * Turns each anomaly (a change of a series) in the harmful direction into a row (`Difference`) for the
+ * ranking of suspects. The row's `harm`, from 0 to 1, is its weight. It depends on the series' role, such as
+ * latency or errors, on the size of the change, and on its reach: how much of the traffic it affects. Traffic
+ * and resources are divided by 1.5, and series of unknown meaning by 3, so that they weigh less than errors
+ * and latency.
+ */
 
 import { mean } from 'simple-statistics';
 import { memoize } from '#common/collections';
@@ -24,7 +30,11 @@ import type { Anomaly } from './detect/anomalies.ts';
 
 type Impact = Pick<Difference, 'measure' | 'harm' | 'scope' | 'times'>;
 
-/** What a row keeps of its harm. They are chosen, not fitted. */
+/**
+ * The factors that reduce the harm of weak evidence: a change that is insignificant, is old, lasts one point,
+ * is a single count, is in a time since some event, or is of the whole machine. They are chosen by judgment,
+ * not fitted to data.
+ */
 const KEPT = { insignificant: 0.5, old: 0.5, onePoint: 0.3, oneCount: 0.3, uptime: 0.1, ofMachine: 0.3 };
 /** From this share of its limit on, a resource is short. */
 const NEAR_LIMIT = 0.8;
@@ -32,7 +42,10 @@ const NEAR_LIMIT = 0.8;
 const NOTICEABLE_USE = 0.25;
 /** From this share of throttled time on, requests wait for the CPU. */
 const MIN_THROTTLED = 0.2;
-/** A delay is half as harmful at this length as a long one of the same factor. */
+/**
+ * The harm of a rise in latency is halved if it adds only this many milliseconds, and shrinks further below
+ * that.
+ */
 const JITTER_MS = 10;
 /** A shorter wait for the runtime or a pool is not felt. */
 const MIN_PAUSE_MS = 100;
@@ -107,8 +120,10 @@ export function placeOf(series: Series): Pick<Difference, 'component' | 'service
 }
 
 /**
- * What a latency or a success rate does to all requests of its service, against the most that this metric does anywhere.
- * Where no series counts requests, all services weigh the same. A change of traffic is set against the busiest series.
+ * Returns the reach of an anomaly, from 0 to 1. For a latency, it is the added time multiplied by the node's
+ * request rate, relative to the largest such product for the metric. For traffic, it is the change relative
+ * to the metric's peak. Otherwise it is the node's request rate relative to the busiest node's, or 1 if
+ * unknown. The fourth root keeps quiet services in play: 1/16 of the traffic gives 0.5.
  */
 function reaches(
   anomalies: readonly Anomaly[],
@@ -148,8 +163,9 @@ function reaches(
 }
 
 /**
- * A node is silent if most of its series stop and none succeeds them. One series also stops when its requests do, and
- * those of several nodes stop with their collector.
+ * A gap does harm only if the node went silent: most of its series stop, and no new series replaces them. A
+ * single series also stops when its requests do, and the series of several nodes stop when their collector
+ * does.
  */
 function readGap(
   { signal, score, start, end, sharedWith = [] }: Anomaly,

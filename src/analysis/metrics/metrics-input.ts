@@ -1,4 +1,7 @@
-/** The input of `analyze_metrics`. Unlike the other tools, it also takes the numbers of logs that are tables. */
+/**
+ * Reads the metrics and the baseline for `analyze_metrics`. Unlike the other tools, it also reads the numeric
+ * columns of logs that are tables.
+ */
 
 import { UserError } from '#common/user-error';
 import { checkTimezone } from '#formats/logs/times/parse-time';

@@ -1,4 +1,8 @@
-/** Complexity analysis: how a cost grows with the size of the system. */
+/**
+ * Finds how a cost grows with the size of the system, for the `scale_by` argument. It pairs each series with
+ * the sizes into a curve, fits each complexity class from O(1) to O(n^3), and names the best class only if
+ * the data rules out the others. A signal is a series as analyzed, with counters as rates.
+ */
 
 import {
   linearRegression,
@@ -103,7 +107,7 @@ function curvesBySeries(
 }
 
 function pairByTime(signal: MetricSignal, size: Points, time: TimeWindow): Measurements {
-  // A total with one row per size is the result of a run, not a running counter.
+  // A rising total with fewer than three rows for each size is the result of a run, not a running counter.
   const isResult =
     signal.series.kind === 'unknown' && signal.isRate && size.values.length < 3 * new Set(size.values).size;
   const { times, values } = within(isResult ? signal.recorded : signal, signal, time);
@@ -203,7 +207,8 @@ export function fitComplexity(name: string, measurements: Measurements): Scaling
   const costs = points.map(({ cost }) => cost);
   const level = Math.abs(median(costs));
   const isSmall = Math.max(...costs) - Math.min(...costs) <= FLAT * level;
-  // Relative errors cannot exceed 100% below a value, so a constant may seem to fit growth that is too steep for any class.
+  // A prediction that is too low is off by at most 100%, so a constant may seem to fit growth that is too
+  // steep for any class. A cost that never falls and more than quadruples therefore overrules that fit.
   const isSteep = last.cost > 4 * first.cost && costs.every((cost, i) => cost >= (costs[i - 1] ?? cost));
   const ranked =
     isSmall || (isPlausible(constant) && !isSteep) ? [constant, ...growing] : [...growing, constant];
@@ -311,7 +316,10 @@ function fitLine(points: readonly Point[], grow: (n: number) => number): Fit {
   return { slope: m, error, costAt: (size) => b + (m * grow(size)) / (scale || 1) };
 }
 
-/** The `p` from 0 to 5 for which `a + b * size^p` fits best. Logarithmic growth gives 0. */
+/**
+ * The `p` from 0 to about 5 for which `a + b * size^p` fits best, searched in steps of 0.2 and then 0.01.
+ * Logarithmic growth gives 0.
+ */
 function bestExponent(points: readonly Point[]): number {
   const search = (from: number, step: number, count: number): number => {
     const exponents = Array.from({ length: count }, (_, i) => Math.max(0.001, from + i * step));

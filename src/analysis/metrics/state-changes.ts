@@ -1,4 +1,9 @@
-/** The changes of state in the time in question, one for each thing that has states, and the cells that tell of a failure. */
+/**
+ * Finds and describes changes of state in metrics. A state is a column with words instead of numbers, such as
+ * an interface's `up` or `down`. There is one change for each subject (a node with its labels). A state with
+ * a `kind` shows a failure without changing: a `report` holds error messages, and a `lasting` state is bad
+ * from its first value. `harm` is the weight in the ranking of suspects.
+ */
 
 import { distinct, firstOfEach } from '#common/collections';
 import { counted } from '#common/plural';
@@ -14,7 +19,7 @@ import { formatTime } from './describe.ts';
 const VALUE_PREFIX = /^.{0,60}(?:state|status)[-_](?=.)/i;
 const MAX_CHARS = 80;
 const MAX_REPORT_CHARS = 200;
-/** More changes of one column are only counted, and more columns of one thing left out. */
+/** How many changes of one column, and columns of one subject, are spelled out. The rest are counted. */
 const SHOWN = { changes: 3, columns: 3 };
 
 export interface StateChange {
@@ -67,7 +72,7 @@ export function findStateChanges(all: readonly State[], window: TimeWindow): Sta
     .sort((a, b) => b.harm - a.harm || a.first.time - b.first.time);
 }
 
-/** The values in a window, after the one with which it begins. */
+/** The values of a state within a window, beginning with the one that holds when the window starts. */
 function within(state: State, { sinceMs = -Infinity, untilMs = Infinity }: TimeWindow): State {
   if (state.clock !== 'epoch') return state;
   const values = state.values.filter(

@@ -1,4 +1,8 @@
-/** Parses and checks rules such as `p99(latency_ms)<250`. */
+/**
+ * Parses the rules of the `thresholds` argument, such as `p99(latency_ms)<250`, and checks them against
+ * series. A signal holds a series' points as `recorded`. If a long series was sampled, `thinned` has the
+ * extremes of the dropped points, so that no breach is missed.
+ */
 
 import { countedOf } from '#common/plural';
 import { findUnit } from '#common/quantity';

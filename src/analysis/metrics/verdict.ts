@@ -1,4 +1,8 @@
-/** The opening sentences of an answer. */
+/**
+ * Writes the verdict, the opening sentences of the answer of `analyze_metrics`. An anomaly is a change of a
+ * series over time, an outlier is a node that differs from its peers, and a state is a column of words, such
+ * as `up` or `down`.
+ */
 
 import { counted, countedOf } from '#common/plural';
 import type { Difference } from '../requests/difference.ts';
@@ -26,7 +30,7 @@ export interface VerdictFacts extends Pick<MetricsAnswer, 'thresholds' | 'scalin
   readonly partial: string | undefined;
 }
 
-/** Opens the last sentence, which names the tools to use next. */
+/** Opens the last sentence, which says what evidence to look at next. */
 const WEAK_EVIDENCE = 'Metrics alone are weak evidence';
 /** A change that noise could explain is mentioned from this score on, which takes a severalfold move. */
 const WORTH_MENTIONING = 0.55;
@@ -119,7 +123,7 @@ function describeChanges({
     .join(' ');
 }
 
-/** Suspects within this share of the first one's score cannot be ranked against it. */
+/** Suspects with at least this share of the first suspect's score are reported as tied with it. */
 const TIE = 0.97;
 
 function describeSuspect({ service, score, why }: SuspectRow, all: readonly SuspectRow[]): string {

@@ -9,7 +9,10 @@ import { isScalar, type Mapping, MappingBuilder, memberOf, sizeOf, type Value } 
 
 const SAMPLED_ITEMS = 200;
 
-/** Nothing marks such a list, so it is read as pairs only if that fits every snapshot. */
+/**
+ * Reads the snapshots (the state files of the nodes) in turn. Nothing marks an alternating list, so lists are
+ * read as pairs only if that fits every snapshot.
+ */
 export class AlternatingLists {
   #firstNames: readonly string[] | undefined;
   #isRefuted = false;
@@ -35,11 +38,14 @@ export class AlternatingLists {
     const names = sample.filter((_, i) => i % 2 === 0);
     const values = sample.filter((_, i) => i % 2 === 1);
     if (this.#firstNames !== undefined) {
-      // The members of a set change places; a name does not become a value.
+      // In a plain set, members change places, so an item that was a name in the first snapshot may turn up
+      // as a value. A real name does not.
       const lacked = this.#firstNames.filter((name) => memberOf(pairs, name) === undefined);
       return lacked.length < this.#firstNames.length && !lacked.some((name) => values.includes(name));
     }
     this.#firstNames = names;
+    // In the first snapshot, half of the values must look unlike the names. In a client's reply it is enough
+    // that most names have no digit.
     const shapes = new Set(names.map(shapeOf));
     const unlike = values.filter((value) => !shapes.has(shapeOf(value)));
     return (
@@ -61,7 +67,8 @@ function pairUp(items: readonly Value[]): Mapping | undefined {
       !builder.set(name, value)
     )
       return undefined;
-    // The names are in the other positions, and a secret would be shown as one.
+    // If a value is the name of a secret that follows it, the pairs are off by one, and the secret would be
+    // shown as a name.
     if (
       typeof value === 'string' &&
       isSecretNeighbor(value, String(items[i + 2] ?? '')) &&

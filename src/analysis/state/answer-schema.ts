@@ -1,4 +1,8 @@
-/** The answer of `compare_state`. */
+/**
+ * The schema of the answer of `compare_state`, which compares one snapshot (a file of state) of each node. A
+ * difference's relation says what its versions show: some nodes are `behind`, the updates were `concurrent`,
+ * the data differs under the `same-version`, or it is `unknown`.
+ */
 
 import { z } from 'zod';
 import {

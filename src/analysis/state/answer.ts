@@ -1,4 +1,8 @@
-/** Cuts the answer of `compare_state` to size. */
+/**
+ * Cuts the answer of `compare_state` to its size limit. Differences are dropped from the end, and if even the
+ * first one is too large, its values and lists of nodes are shortened. A snapshot is the file with one node's
+ * state.
+ */
 
 import { memoize } from '#common/collections';
 import { sumBy } from '#common/counting';
@@ -23,7 +27,10 @@ export interface StateComparison {
   trees: readonly Value[];
   /** Set if most differences are in one field. */
   commonField?: { name: string; count: number };
-  /** The files that a limit left unread, after one that was read. */
+  /**
+   * The files for a follow-up call: one that was read, to compare with, and then those that a limit left
+   * unread.
+   */
   remaining?: string[];
 }
 

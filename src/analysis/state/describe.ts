@@ -1,4 +1,9 @@
-/** Puts differences and the result of a comparison into words. */
+/**
+ * Puts the differences between the nodes' snapshots, and their tally (the totals), into words. A difference
+ * has a side for each node, with that node's value. Its relation is what the versions say about it, such as
+ * `behind`. Its scope is the enclosing object that has those versions, and a caveat qualifies the relation. A
+ * tombstone is the marker that a delete leaves.
+ */
 
 import { counted, plural } from '#common/plural';
 import { MAX_QUOTE_CHARS, quoteLine } from '#common/safety/quote-line';
@@ -21,7 +26,7 @@ const NOTES: Readonly<Record<Caveat, string>> = {
   reordered: 'The same items in another order. If the list is a set, this is not a fault.',
   prefix: 'The shorter lists are prefixes of the longest, as when an append-only log lags.',
   members: 'The lists are in different orders; shown are the items that not all of them have.',
-  // The summary says it once.
+  // The summary explains unrelated objects once, for all differences.
   unrelated: '',
 };
 const NAMES_SHOWN = 4;

@@ -1,4 +1,12 @@
-/** Walks the trees of all nodes at once and yields where they differ. The trees come from `share`. */
+/**
+ * Walks the parsed snapshots (trees) of all nodes at once, and yields each place where they differ. `share`
+ * has made equal subtrees the same object, so `===` compares them.
+ *
+ * A side is one node's value at the current path. A scope is the nearest enclosing object that has a version,
+ * by which a difference is judged as lag or as a conflict. Rows are list items that are matched by an id. An
+ * entry is an object whose fields are written together, such as a row. An origin is an object's unique id,
+ * such as a Kubernetes uid; objects with different origins are not replicas.
+ */
 import { isSecretName } from '#common/safety/mask-secrets';
 import { type FieldMeaning, roleOf } from './fields.ts';
 import type { PathStep } from './path.ts';
@@ -23,7 +31,7 @@ import { countOf, findOrigin, findVersion, type Version } from './version.ts';
 
 export interface StateDifference extends Judgment {
   path: readonly PathStep[];
-  /** Equal values are identical. */
+  /** The value of each node. Equal values are the same object. */
   sides: readonly NodeValue[];
 }
 
@@ -111,7 +119,10 @@ function originsOf(sides: readonly NodeValue[]): (string | undefined)[] | undefi
   return origins.length > 0 && new Set(origins.filter(Boolean)).size > 1 ? origins : undefined;
 }
 
-/** Lists in which all namesakes are different objects are from different systems: a missing row is not on its way. */
+/**
+ * The origins of two lists in which all rows of the same name are different objects. Such lists are from
+ * different systems, so a missing row is not lag.
+ */
 function originsOfRows(sides: readonly NodeValue[], first: Mapping): (string | undefined)[] | undefined {
   let origins: (string | undefined)[] | undefined;
   for (const id of namesOf(first)) {

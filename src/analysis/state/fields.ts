@@ -1,4 +1,8 @@
-/** What the usual names of fields mean. Case and separators do not count: `vectorClock` is `vector_clock`. */
+/**
+ * Recognizes the role of a snapshot's field by its name, such as a version, the node's name or a timestamp. A
+ * snapshot is the file with one node's state. Case and separators do not count: `vectorClock` is
+ * `vector_clock`.
+ */
 import { LRUCache } from 'lru-cache';
 import { LargeMapping, type Mapping, namesOf, type Value } from './value.ts';
 
@@ -18,13 +22,22 @@ const ROLES = {
   index: 'index|idx',
   term: '(?:raft|current|last|log|lastlog|lastincluded|primary)?term',
   epoch: '(?:leader|current|config)?epoch|generation|gen|incarnation',
-  /** What tells objects, or histories, apart whose versions were counted separately. */
+  /**
+   * The id of an object or a cluster. Versions under different ids were counted separately, and cannot be
+   * compared.
+   */
   origin: 'uid|cluster(?:id|uuid)|(?:master)?replid|(?:database)?systemidentifier|lineage',
-  /** Names of the node that wrote a snapshot: certain, likely and possible. */
+  /**
+   * Fields that may name the node that wrote a snapshot: `node` almost certainly, `host` probably, and `name`
+   * possibly.
+   */
   node: '(?:my|self|local|this)?(?:node|replica)(?:id|name)?|(?:agent|server|member|instance|pod|broker|peer|site|actor)(?:id|name)|hostname|self|myid',
   host: '(?:my|self|local|this)?(?:host|agent|server|member|instance|pod|broker|site|actor|worker|peer|client|user|device|process|machine|container|participant|endpoint)(?:id|uuid|name)?|me|whoami|identity',
   name: 'id|name',
-  /** Times: of the snapshot, of whatever holds the field, and of the last write. */
+  /**
+   * Times: `taken` is that of the snapshot, `time` that of the object with the field, and `written` that of
+   * the last write.
+   */
   taken:
     '(?:snapshot(?:ted)?|dump(?:ed)?|captured?|export(?:ed)?|generated|collected|taken|snapshottaken)(?:at|on|time|timestamp|ts|date)(?:ms|utc)?|asof|now',
   time: '(?:ts|time|timestamp|datetime|date|savedat)(?:ms|us|ns|utc)?',

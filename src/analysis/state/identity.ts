@@ -1,6 +1,8 @@
 /**
- * Finds out which node each snapshot is from. Also finds the fields that only name that node or the time of
- * the snapshot: such fields differ by design, so they are not compared.
+ * Finds out which node each snapshot (a file with one node's state) is from. Also finds the fields that only
+ * name that node or the time of the snapshot: such fields differ by design, so they are not compared. A
+ * field's role is the usual meaning of its name (`fields.ts`), and a wrapper is an object such as `meta` that
+ * describes its parent.
  */
 
 import { isCalendarTime, type KnownField, knownFields, roleOf } from './fields.ts';
@@ -32,7 +34,7 @@ const MAX_NAME_CHARS = 80;
 /** Only the top level and objects such as `meta` describe a snapshot. A `node` inside an entry is data. */
 export function identify(snapshots: readonly StateSnapshot[]): SnapshotNames {
   const fields = new Map<string, KnownField & { path: string[] }>();
-  // A client adds nothing to the names and values that it prints.
+  // A list of names and values, as a database client prints it, has no fields that describe the snapshot.
   for (const { tree } of snapshots.filter(({ pairOrder }) => pairOrder === undefined)) {
     for (const field of isMapping(tree) ? knownFields(tree) : []) {
       fields.set(field.name, { ...field, path: [field.name] });
@@ -77,7 +79,8 @@ function namesOwnNode(
   );
   const distinct = new Set(named.map(({ name }) => name)).size;
   const isNode = role === 'node' || roleOf(wrapper) === 'node';
-  // The node of a job is where it runs. Only a path or a clock can show that it is the snapshot's own.
+  // In a single record such as a job, `node` says where the job runs. Only the file's path or a vector clock
+  // can then show that it names the snapshot's own node.
   const isCertain =
     isNode && (SELF.test(wrapper || field) || !named.some(({ tree }) => isRecord(tree, path)));
   if (distinct === 1 && (isCertain || named.length > 1)) return isCertain;
@@ -100,7 +103,7 @@ function namesOwnNode(
       !named.some(({ tree }) => memberOf(tree, 'port') ?? memberOf(tree, 'PORT'))
     );
   if (role === 'host' && /^(?:meta|metadata|header|snapshot)$/i.test(wrapper)) return true;
-  // A replica that has not written yet is in no clock.
+  // A replica that has not written yet is in no vector clock, so for an id one match is enough.
   const inClock = named.filter(({ tree, name }) => {
     const reading = isMapping(tree) ? findVersion(tree)?.reading : undefined;
     return reading?.kind === 'vector' && reading.counts.has(name);

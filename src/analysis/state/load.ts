@@ -1,6 +1,7 @@
 /**
- * Reads the snapshots one after another, within the limits on time and memory. Only the first snapshot is
- * kept whole. Each later snapshot stores just the parts that differ (`share.ts`).
+ * Reads the snapshots (one file of state for each node) one after another, within the limits on time and
+ * memory. Only the first snapshot is kept whole. Each later snapshot stores just the parts that differ
+ * (`share.ts`). If a later file disproves a guess about how to read an earlier one, all files are read again.
  */
 
 import { createHash } from 'node:crypto';

@@ -1,4 +1,8 @@
-/** Paths into a snapshot: how answers write them, and how `ignore` patterns match them. */
+/**
+ * Paths into a snapshot (the parsed state of one node): how answers write them, and how the patterns of the
+ * `ignore` argument match them. A row is an item of a list that is identified by an id instead of its
+ * position.
+ */
 
 import { matchesParts } from '#common/text-search';
 import { UserError } from '#common/user-error';

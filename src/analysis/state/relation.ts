@@ -24,7 +24,7 @@ export interface NodeValue {
   value: Value | undefined;
 }
 
-/** The versions of one object on each node, within those of the objects around it. */
+/** The versions of one object on each node. `outer` is the scope of the enclosing object. */
 export class VersionScope {
   readonly path: readonly PathStep[];
   readonly versions: readonly (Version | undefined)[];
@@ -176,7 +176,7 @@ function weighMissing(
     scope?.versions[lacking.node] === undefined ? scope?.versions[holder.node] : undefined;
   if (holderVersion === undefined) return around;
   if (around.order === undefined) return { order: lag, scope, caveat: 'never-seen' };
-  // Of two concurrent snapshots, one whose clock does not cover the entry has yet to receive it.
+  // If two snapshots are concurrent, the node whose clock does not cover the entry has yet to receive it.
   const seen = around.order === 'concurrent' ? around.scope?.versions[lacking.node] : undefined;
   const order = seen?.reading.kind === 'vector' ? compareVersions(seen, holderVersion) : undefined;
   return order === 'before' || order === 'concurrent' ? { order: lag, scope } : around;

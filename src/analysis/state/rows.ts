@@ -1,9 +1,15 @@
-/** Finds what identifies the rows of a list, so that their order does not count. */
+/**
+ * Finds the key of a list of rows (objects) in a snapshot: the fields that identify each row. Rows are then
+ * compared by their ids, so that their order does not count.
+ */
 import { isSecretName } from '#common/safety/mask-secrets';
 import { OrderedMembers } from './members.ts';
 import { canonicalText, type Fields, isScalar, memberOf, type Value } from './value.ts';
 
-/** Names of ids, best first. A list is keyed by the first two kinds even if some ids repeat. */
+/**
+ * Patterns for the names of ids, best first. The first `CERTAIN_KINDS` patterns give a key even if some ids
+ * repeat.
+ */
 const ID_NAMES: readonly RegExp[] = [
   /^_?(?:id|uuid|guid|pk)$/i,
   /^_?(?:key|k)$/i,
@@ -14,7 +20,10 @@ const ID_NAMES: readonly RegExp[] = [
 /** Names that identify a row together with others: a partition of a topic, a line of an order. */
 const ID_PART =
   /^(?:(?:metadata\.)?namespace|kind|group|topic|partition|shard|tenant|database|schema|table|line|endpoint)(?:_?(?:name|no|number))?$/i;
-/** These identify the records of a log, but are the progress of a consumer or a replica. */
+/**
+ * Names of positions. A position identifies a record of a log, but elsewhere is the progress of a consumer or
+ * a replica.
+ */
 const POSITION = /^(?:seq|sequence|offset|lsn)$/i;
 /** Columns that are unique only by chance. */
 const MEASURE =

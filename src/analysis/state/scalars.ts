@@ -1,10 +1,16 @@
-/** Reads numbers and booleans from text without losing a digit. */
+/**
+ * Reads numbers and booleans from text without losing a digit, so that different values in two snapshots
+ * never compare as equal. Character codes 48 to 57 are the digits.
+ */
 import type { Scalar } from './value.ts';
 
 const NUMBER = /^-?(?:0|[1-9]\d{0,99})(?:\.\d{1,100})?(?:[eE][+-]\d{1,3})?$/;
 const INTEGER = /^(-?\d+)(?:\.0+)?$/;
 
-/** The number that up to 15 digits without a leading zero spell. Most numbers do, and this is faster than `Number`. */
+/**
+ * The value of up to 15 digits without a leading zero, which a float holds exactly. Most numbers are like
+ * that, and this is faster than `Number`.
+ */
 function smallCount(text: string): number | undefined {
   if (text.length === 0 || text.length > 15 || (text.length > 1 && text.charCodeAt(0) === 48))
     return undefined;

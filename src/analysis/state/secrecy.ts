@@ -10,7 +10,7 @@ import { isSecretNeighbor, PAIR_NAME, PAIR_VALUE, pairName } from '#common/safet
 import type { PathStep } from './path.ts';
 import { isFields, isScalar, memberOf, type Value } from './value.ts';
 
-/** A place in the snapshots, with what the places around it say about it. */
+/** A path in the snapshots, with what the enclosing objects say about its secrecy. */
 export interface PathContext {
   /** What the nodes have here. */
   values: readonly (Value | undefined)[];
@@ -46,7 +46,7 @@ export function enter(outer: PathContext, step: PathStep): PathContext {
       PAIR_NAME.test(key) && typeof label === 'string' ? label : [],
     ),
   );
-  // A row without a header is a list.
+  // In a table without a header, the cell to the left may be the name of a secret, as in a list.
   const column = /^column_(\d{1,9})$/.exec(name)?.[1];
   return {
     values: parents.map((parent) => memberOf(parent, name)),

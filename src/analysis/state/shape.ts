@@ -1,4 +1,7 @@
-/** Lets snapshots that hold the same data in different layouts be compared. */
+/**
+ * Rearranges snapshots (the parsed state of each node) that hold the same data in different layouts, so that
+ * they can be compared: for example the rows of a CSV file and a JSON object with one member for each row.
+ */
 import { knownFields } from './fields.ts';
 import { indexRows, type RowKeys } from './rows.ts';
 import {
@@ -14,6 +17,9 @@ import {
   type Value,
 } from './value.ts';
 
+/**
+ * The roles of fields (see `fields.ts`) that suggest that a record describes the snapshot and is not a row.
+ */
 const DESCRIPTIONS: ReadonlySet<string> = new Set([
   'node',
   'taken',
@@ -34,6 +40,8 @@ export function liftHeader(records: Value[]): Value {
   const isInAllRows = (name: string): boolean => rows.every((row) => memberOf(row, name) !== undefined);
   const isInNoRow = (name: string): boolean => rows.every((row) => memberOf(row, name) === undefined);
   const lacked = Object.keys(first).filter((name) => !Object.hasOwn(header, name) && isInAllRows(name));
+  // The first record is a header if it lacks at least half of the rows' fields, and has a field that no row
+  // has.
   const isApart =
     lacked.length * 2 >= Object.keys(first).length &&
     lacked.length > 0 &&

@@ -21,7 +21,10 @@ export class DifferenceTally {
   total = 0;
   /** How many of the differences are in versions alone. */
   versionsOnly = 0;
-  /** Whether a node was found behind, and whether versions were found equal, by less than a vector clock. */
+  /**
+   * Whether a node was found behind, and whether versions were found equal, without a vector clock to rule
+   * out concurrent writes.
+   */
   isBehindByCounter = false;
   isEqualByCounter = false;
   /** How many differences are between different objects. */

@@ -20,7 +20,10 @@ interface Words {
   file: string;
   sums: Int32Array;
   lines: Int32Array;
-  /** For a table, what has no words: its rows of NULLs, and the blanks of a first row that was taken for a header. */
+  /**
+   * For a table, its line count and its header. These catch what the words miss: rows of NULLs, and blanks in
+   * a first row that was taken for a header.
+   */
   frame: string;
 }
 

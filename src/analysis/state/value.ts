@@ -1,4 +1,7 @@
-/** The tree of a snapshot, whatever its format. */
+/**
+ * The tree into which a snapshot (the state of one node) is parsed, whatever its format, with functions to
+ * read and compare such trees. A member is a named value of an object, and a row is a list item with an id.
+ */
 import { OrderedMembers } from './members.ts';
 
 /** An integer beyond 2^53 is a bigint, and no other number is. A decimal that a float cannot hold is a string. */
@@ -15,7 +18,10 @@ export type Mapping = Fields | LargeMapping;
 
 const NO_CHANGES: ReadonlyMap<string, Value | undefined> = new Map();
 
-/** A large object, or a list of rows by id. Those of several snapshots can share a base and hold only their changes. */
+/**
+ * A large object, or a list of rows by id. The mappings of several snapshots can share one base, and each
+ * then holds only its changes.
+ */
 export class LargeMapping {
   readonly base: OrderedMembers<Value>;
   /** `undefined` removes a member of the base. */

@@ -1,4 +1,8 @@
-/** Finds the vector clock or version of an object, and orders versions. */
+/**
+ * Finds the version of an object in a snapshot (a vector clock, a counter or a position in a log), and orders
+ * two versions. That order tells lag from a conflict. A field's role is the usual meaning of its name
+ * (`fields.ts`). An era is a term or an epoch, which qualifies a counter.
+ */
 import { type FieldMeaning, type KnownField, knownFields } from './fields.ts';
 import {
   canonicalText,
@@ -31,6 +35,7 @@ export interface Version {
 
 export type Order = 'before' | 'after' | 'equal' | 'concurrent';
 
+/** The roles of the fields that can serve as a version, best first. */
 const PRIORITY: readonly FieldMeaning[] = [
   'clock',
   'applied',

@@ -1,4 +1,11 @@
-/** Lines, spans and points of metrics as one model: numbered items, sorted into kinds, with fields. */
+/**
+ * The model that lets one comparison handle log lines, spans, metric points and failed tests alike.
+ *
+ * An item is one of these, identified by a number within its `Store`. A kind is all items of one type from
+ * one service, which is the kind's owner. A field is something that varies among a kind's items, and a label
+ * is one value of a field as text, such as `cache=miss`. A side is the bad or the good input, and a stream is
+ * the records of one file that have one writer.
+ */
 
 import { distinct } from '#common/collections';
 import type { Quantity } from '#common/quantity';
@@ -27,16 +34,16 @@ export interface SourceFile {
   readonly name: string;
 }
 
-/** All items of one sort. */
+/** Gives access to all lines, all spans, all metric points or all failed tests. */
 export interface Store {
   readonly noun: 'line' | 'span' | 'metric' | 'test';
-  /** NaN if it has no time. */
+  /** In milliseconds. NaN if the item has no time. */
   timeOf(item: number): number;
   /** The items of a file share the object. */
   fileOf(item: number): SourceFile;
   lineOf(item: number): number;
   /**
-   * Masked and shortened.
+   * The text of an item, masked and shortened.
    * @param focus text that must not be cut off
    */
   quote(item: number, focus?: string): string;
@@ -53,7 +60,10 @@ export interface RequestView {
   field(name: string, isNumeric: boolean): (item: number) => FieldValue | undefined;
 }
 
-/** What is left of `h0` and `h1` without their numbers names nothing. */
+/**
+ * An owner is a node's name without its number. An owner this short, such as `h` for `h0` and `h1`, tells a
+ * reader nothing.
+ */
 const MAX_STEM_CHARS = 2;
 
 /** `h0`, `h0 or h1` or `one of h0 to h5`. Undefined if the owner can be called by its own name. */
@@ -70,7 +80,7 @@ export interface ItemKind {
   readonly store: Store;
   /** The service, or empty. */
   readonly owner: string;
-  /** What a sentence calls the owner, if that is no name by itself. */
+  /** What a sentence calls the owner, if `owner` is too short to be a name; see `nameOfOwner`. */
   readonly ownerName?: string | undefined;
   /** The route, the operation, the metric or the test. Empty for other lines, which only a quote describes. */
   readonly name: string;
@@ -78,7 +88,10 @@ export interface ItemKind {
   readonly isProblem: boolean;
   /** Whether its items are the rows of a table, whose columns say different things. */
   readonly isTable?: boolean;
-  /** What an item is, if not a plain line or a span. A message is one that a tap delivered from the owner. */
+  /**
+   * What an item is, if not a plain line or a span. A message was sent by the owner, and recorded by a tap
+   * (an experiment's proxy).
+   */
   readonly noun?: 'message' | 'warning' | 'error' | undefined;
   /** In the order of their files. */
   readonly items: readonly number[];
@@ -92,19 +105,19 @@ export type Example = readonly [kind: ItemKind, item: number];
 export interface ItemField {
   /** Masked. */
   readonly name: string;
-  /** A number, or a hash of a text. NaN if the item lacks it. */
+  /** The field's value in an item: a number, or a hash of a text. NaN if the item lacks the field. */
   read(item: number): number;
   readonly isNumber: boolean;
-  /** Set if its size means something. */
+  /** Set if the value is a quantity, so that larger and smaller mean something. */
   readonly amount?: { readonly unit: Quantity['unit'] } | undefined;
-  /** Whether it names a piece of work, so that equal values belong together. */
+  /** Whether the field identifies a piece of work, so that items with equal values belong together. */
   readonly isId: boolean;
-  /** What each value says, such as `cache=miss`, masked. Empty if it has many values. */
+  /** The labels of each value, such as `cache=miss`, masked. Empty if the field has many values. */
   readonly labels: ReadonlyMap<number, readonly string[]>;
-  /** Set if it has one label, which this words better: `a negative "balance"`. */
+  /** For a field with a single label, the wording to show instead: `a negative "balance"`. */
   readonly phrase?: string;
-  /** Whether it only tells if an item has a key. */
+  /** Whether the field only tells if an item has a certain key. */
   readonly isKey?: boolean;
-  /** Whether it only counts the lines of its writer. The first call takes a pass over all lines. */
+  /** Whether the field only counts the lines of its writer. The first call takes a pass over all lines. */
   isRunning?(): boolean;
 }

@@ -1,4 +1,8 @@
-/** Decides from its name and its values what a field is: an amount, an id, one of a few labels, or incidental. */
+/**
+ * Decides from a field's name and values how it is compared: as an amount, as an id, or by its few distinct
+ * values, whose texts are its labels. A field is a variable part of the items (lines or spans) of one type.
+ * An incidental field, such as a port or a timestamp, differs between any two runs and is not compared.
+ */
 
 import type { Quantity } from '#common/quantity';
 import { isIdName, roleOfField, wordsOfName } from '#formats/logs/fields/names';
@@ -32,11 +36,13 @@ export function describeField(raw: RawField, items: readonly number[]): ItemFiel
   }
   const values = [...firstItems.keys()];
   const isNamedId = !isMeasured && role.kind !== 'ignored' && (isIdName(name) || role.kind === 'position');
-  // An id that is the same in every run can still be logged twice, or link two lines.
+  // A field needs two values to differ, except an id: a constant id can still be logged twice, or link two
+  // lines.
   if (values.length < (isNamedId ? 1 : 2)) return undefined;
   const isAmount =
     isMeasured ||
     (isNumber && !isNamedId && role.kind === 'plain' && values.every((value) => value < MAX_PLAIN_AMOUNT));
+  // Values recur if each is in two items on average.
   const recurs = 2 * values.length <= items.length;
   const hasLabels =
     values.length <= MAX_LABELS &&

@@ -1,4 +1,11 @@
-/** The fields of a kind of line: its variable words, the keys and fixed words in which its forms differ, and its writer. */
+/**
+ * Finds the fields of a kind of line, which are whatever varies among its lines: variable words, the keys and
+ * fixed words that only some lines have, and the writer.
+ *
+ * An item is one line. A slot is a variable part of a line, such as `17` in `job 17 failed`. A form is all
+ * lines that differ only in their slots, and a kind holds one or more similar forms. A label is a field's
+ * value as text.
+ */
 
 import { distinct, memoize, tally } from '#common/collections';
 import { highestFirst } from '#common/counting';
@@ -14,9 +21,12 @@ import { formOfItem, type LineStore, rowOf } from './line-store.ts';
 import { slotKey } from './running-numbers.ts';
 import { variableWordField } from './variable-word-field.ts';
 
-/** One record of each form is read. The rarer forms of a kind with more are only counted. */
+/** One record is read for each of this many forms, the most frequent first. Rarer forms are only counted. */
 const MAX_FORMS = 300;
-/** A kind with more words that only some of its forms have has names in it, of which the most frequent are used. */
+/**
+ * The most varying words or keys that are compared, the most frequent first. More than this are usually
+ * names.
+ */
 const MAX_WORDS = 60;
 const MAX_VALUE_CHARS = 80;
 const MAX_BODY_CHARS = 2_000;
@@ -67,7 +77,10 @@ function requestFields({ sideOf }: LineStore, items: readonly number[]): (ItemFi
   ];
 }
 
-/** The slots of several forms are one field if they have the same name, and as many of that name before them. */
+/**
+ * One field for each slot. Slots of different forms are the same field if both are the nth slot of the same
+ * name in their lines.
+ */
 function slotFields(
   { sideOf }: LineStore,
   items: readonly number[],
@@ -157,7 +170,7 @@ function keyFields(
   });
 }
 
-/** Those that not all forms have, the most frequent first. */
+/** The words that some forms have and others lack, the most frequent first. */
 function varyingWords(forms: readonly Iterable<string>[]): string[] {
   return highestFirst(tally(forms.flatMap((formNames) => [...formNames])))
     .flatMap(([word, count]) => (count < forms.length ? word : []))

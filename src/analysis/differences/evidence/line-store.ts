@@ -1,4 +1,10 @@
-/** The records of one or two tables as evidence. An item is twice its row, plus the position of its side. */
+/**
+ * Presents the log records of one or two sides (the bad and the good input) as a `Store` of numbered items.
+ * An item is twice the record's row in its table, plus the side's index, 0 or 1.
+ *
+ * A stream is the records of one file that have one writer. A slot is a variable part of a line, and a form
+ * is all lines that differ only in their slots.
+ */
 
 import { memoize } from '#common/collections';
 import { quoteEvidence } from '#common/safety/quote-line';
@@ -16,12 +22,17 @@ import type { RequestView, Side, SourceFile, Store } from './evidence.ts';
 interface LineSide extends Pick<Side, 'access' | 'rows' | 'nodes' | 'quoteChars'> {
   readonly table: Table;
   readonly requests: RequestColumn;
-  /** By stream. */
+  /** The file of each stream. */
   readonly files: readonly SourceFile[];
 
-  /** By stream. NaN for a name that the other side lacks, which only says which side it is. */
+  /**
+   * A number for each stream's node, equal on both sides. NaN for a name that one side lacks, which would
+   * only reveal the side.
+   */
   readonly nodeIds: readonly number[];
-  /** Those of the first row of its form that was asked for. */
+  /**
+   * The named slots of a row's form. They are read once, from the first row of the form that is asked for.
+   */
   slotsOf(row: number): readonly NamedSlot[];
 }
 
@@ -121,7 +132,8 @@ function requestView({ table, access, requests, slotsOf }: LineSide): RequestVie
     if (slot === undefined && !Number.isNaN(id)) return traceIdOf;
     const { position = -1, isNumber } = slot ?? {};
     if (position < 0) return () => Number.NaN;
-    // Each process counts its requests from the start.
+    // Each process numbers its requests from the start, so a fraction that is unique to the stream keeps them
+    // apart.
     return (row) => table.valueAt(row, position) + (isNumber ? 1 / (2 + (table.stream[row] ?? 0)) : 0);
   };
   return {

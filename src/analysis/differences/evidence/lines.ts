@@ -1,4 +1,7 @@
-/** Sorts the records of one or two tables into kinds. */
+/**
+ * Sorts the log records of one or two sides (the bad and the good input) into kinds, so that the same type of
+ * line can be counted on both. A kind is one type of line from one service, its owner.
+ */
 
 import { distinct, memoize } from '#common/collections';
 import { once } from '#common/once';
@@ -12,7 +15,10 @@ import { lineFields } from './line-fields.ts';
 import { itemOf, type LineStore, rowOf } from './line-store.ts';
 import { findRunningSlots } from './running-numbers.ts';
 
-/** The request lines of a route are one kind whatever their status. Other lines have the kinds of the table. */
+/**
+ * The request lines of a route are one kind, whatever their status. Other lines keep the kinds that the table
+ * gave them.
+ */
 export function lineKinds(store: LineStore): ItemKind[] {
   const { sides } = store;
   const tableKinds = commonKindsOf(sides.map(({ access }) => access.loaded));

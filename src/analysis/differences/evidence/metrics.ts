@@ -1,4 +1,8 @@
-/** Series of metrics as evidence. An item is a position in the list of all their points. */
+/**
+ * Presents metrics as evidence for a comparison of two sides, the bad and the good input. An item is one
+ * point, numbered by its position among the points of all series. A kind is all points of one quantity of one
+ * service.
+ */
 
 import { partitionPoint } from '#common/binary-search';
 import { memoize } from '#common/collections';
@@ -73,7 +77,8 @@ export function metricKinds(sides: readonly (readonly Series[])[]): ItemKind[] {
 const STATES_SHOWN = 3;
 
 /**
- * A change of state happens once, so no test can weigh it. This tells those of each side that has any.
+ * One warning for each side that has changes of state. Such a change happens once, so the significance test
+ * cannot weigh it.
  * @param sides the states of each side
  */
 export function stateWarnings(sides: readonly (readonly State[])[]): string[] {

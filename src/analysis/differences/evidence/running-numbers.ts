@@ -1,11 +1,21 @@
-/** Finds the numbers that only count a writer's lines. Their values restate the order and the count of the lines. */
+/**
+ * Finds running numbers: those that only count a writer's lines, such as `seq=17`, or that number the runs.
+ * Their values restate the order and the count of the lines, so comparing them would report false
+ * differences.
+ *
+ * A slot is a variable part of a line, and a form is all lines that differ only in their slots. A stream is
+ * the records of one file that have one writer. A side is the bad or the good input.
+ */
 
 import { isGaugeName } from '#formats/logs/fields/names';
 import type { NamedSlot } from '#telemetry/table/named-slots';
 import { isVersionName } from './fields.ts';
 import { itemOf, type LineStore } from './line-store.ts';
 
-/** The least mean number of values for each writer: of a number that rises by one, and of one that leaps. */
+/**
+ * The fewest values that each writer must log on average: for a number that rises by one, and for a number
+ * that rises in leaps.
+ */
 const MIN_VALUES = { byOne: 3, leaping: 5 };
 /** A number that leaps, such as an offset, must be in this many forms and in most lines. Otherwise it may be a total. */
 const MIN_FORMS = 3;
@@ -29,7 +39,7 @@ class Series {
     this.#values++;
   }
 
-  /** How it runs, if it does. */
+  /** Whether the number rises by one or in leaps. Undefined if it is not a running number. */
   pace(linesByStream: readonly number[]): keyof typeof MIN_VALUES | undefined {
     const pace = this.#risesByOne ? 'byOne' : 'leaping';
     if (!this.#rises || this.#values < MIN_VALUES[pace] * this.#latest.size) return undefined;
@@ -45,7 +55,10 @@ export function slotKey(form: number, position: number): string {
   return `${form} ${position}`;
 }
 
-/** The slots of the numbers that run at the same pace on all sides. One that skips or goes back on one side is none. */
+/**
+ * The `slotKey` of each running number. A counter must rise at the same pace on all sides, since a skip or a
+ * fall on one side is a real difference.
+ */
 export function findRunningSlots(store: LineStore): Set<string> {
   return findCounters(store).union(findRunNumbers(store));
 }

@@ -1,4 +1,8 @@
-/** The spans of one or two sides as evidence. An item is a position in the list of all their requests. */
+/**
+ * Presents spans as evidence for a comparison of one or two sides, the bad and the good input. An item is one
+ * span (a `Request`), numbered by its position among the spans of all traces. A kind is all spans of one
+ * operation, and its fields are the span's own time, error and attributes.
+ */
 
 import { memoize, memoizeWeakly } from '#common/collections';
 import { duration } from '#common/format-numbers';
@@ -97,7 +101,7 @@ function instanceOf({ resource, operation }: Request): string {
   return resource.find(({ role }) => role === 'instance')?.value ?? operation.service;
 }
 
-/** A field of `where`. */
+/** The value of a field that a condition of the `where` argument names. */
 function fieldOf(span: Request, name: string): FieldValue | undefined {
   const builtIn: Readonly<Record<string, () => FieldValue | undefined>> = {
     duration_ms: () => (span.durationMs >= 0 ? span.durationMs : undefined),
@@ -144,6 +148,7 @@ function spanFields(spanOf: (item: number) => Request, items: readonly number[])
   return fields.flatMap((field) => describeField(field, items) ?? []);
 }
 
+/** A 52-bit hash of a text, which a double holds exactly. */
 function numberOf(text: string): number {
   const { low, high } = hash.start(0).addText(text);
   return (high >>> 12) * 2 ** 32 + (low >>> 0);

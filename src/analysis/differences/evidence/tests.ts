@@ -1,4 +1,8 @@
-/** Failed tests as evidence. Each is a kind, which takes the place of the lines in which its runner tells of it. */
+/**
+ * Presents failed tests as evidence for a comparison of two sides, the bad and the good input. Each test
+ * becomes one kind (a type of item that is counted in each run), whose items are its failures. The lines in
+ * which the test runner reports results are removed, so that a failure is not listed twice.
+ */
 
 import { isOfCommand } from '#catalog/tests/results';
 import { quoteLine } from '#common/safety/quote-line';
@@ -7,7 +11,7 @@ import { type FoundTests, readTestResults, testKeysOf } from '#telemetry/table/t
 import type { ItemKind, Side, Store } from './evidence.ts';
 
 interface TestEvidence {
-  /** Without the rows that the kinds replace. */
+  /** The sides without the runner's result lines. */
   readonly sides: readonly Side[];
   readonly kinds: readonly ItemKind[];
   readonly gaps: readonly string[];

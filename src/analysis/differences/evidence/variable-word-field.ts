@@ -1,4 +1,11 @@
-/** The frequent words of a kind in which words are slots. Each is counted where it is a slot, and where it is fixed. */
+/**
+ * Builds a field that tells which frequent words each line (item) of one kind has, so that a word such as a
+ * user's name can set the bad group apart.
+ *
+ * A form is all lines that differ only in their slots, the variable parts. In a log with many forms, plain
+ * words become slots too. The same word can then be fixed in one form and a slot in another, and is counted
+ * in both.
+ */
 
 import { memoize } from '#common/collections';
 import { quoteLine } from '#common/safety/quote-line';
@@ -7,7 +14,7 @@ import { valuesOfWords, variableWordsOf, wordValuesOf, wordWithValue } from '#te
 import type { ItemField } from './evidence.ts';
 import { formOfItem, type LineStore, rowOf } from './line-store.ts';
 
-/** A rarer word cannot set a group apart. */
+/** A word in fewer lines than this cannot set a group apart. */
 const MIN_ITEMS = 5;
 const MAX_BODY_CHARS = 2_000;
 

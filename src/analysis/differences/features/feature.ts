@@ -1,10 +1,19 @@
-/** What can be measured in a unit. */
+/**
+ * The types of feature. A feature is something that is measured in each unit (a run, a stretch of time or a
+ * request), so that bad and good units can be compared. An item is one line, span or metric point, and a kind
+ * is all items of one type.
+ */
 
 import type { Quantity } from '#common/quantity';
 import type { Example, ItemKind } from '../evidence/evidence.ts';
 import type { Unit } from '../groups/unit.ts';
 
-/** From the plainest to the least plain. The first five are true or false of a unit. */
+/**
+ * From the easiest to read to the hardest. The first five are flags, true or false of a unit: it has a kind
+ * (`presence`) or a field's value (`value`); an id is repeated or lacks its partner (`repeat`); items come in
+ * a certain `order`; or an event falls between two steps (`interleaving`). The others are amounts: the `size`
+ * of a number, the `share` of items with a value, and the `count` of items.
+ */
 export const FEATURE_TYPES = [
   'presence',
   'value',
@@ -21,7 +30,9 @@ export interface Feature {
   readonly kinds: readonly ItemKind[];
   /** What is true of a unit with the value 1, or the name of a quantity. */
   readonly what: string;
-  /** What is true of a unit with the value 0. Without it, that is not worth a row. */
+  /**
+   * What is true of a unit with the value 0. Without this text, a flag that the bad units lack gets no row.
+   */
   readonly opposite?: string | undefined;
   /** The label or the name that a quote must show. */
   readonly focus?: string | undefined;
@@ -30,7 +41,7 @@ export interface Feature {
 
 export interface FeatureValue {
   readonly value: number;
-  /** The items that show it. */
+  /** The items to quote as evidence of the value. */
   readonly shown: readonly Example[];
   /** How many items have the feature, and how many could. */
   readonly count?: number;

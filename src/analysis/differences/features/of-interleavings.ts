@@ -1,4 +1,9 @@
-/** The features of three kinds: whether an event falls between two steps, as a flush between a write and its read. */
+/**
+ * The features that involve three kinds of item (types of line or span): whether an event falls between two
+ * steps, as a flush between a write and its read. A race often shows only in this way. The steps are two
+ * kinds that follow each other, and the event is any third kind. A unit is one run, and a probe measures the
+ * features of one pair of steps in a unit.
+ */
 
 import { partitionPoint } from '#common/binary-search';
 import { distinct, maxBy } from '#common/collections';
@@ -51,7 +56,10 @@ export function probesOfInterleavings({ once, repeated, linked }: Pairing, units
     );
 }
 
-/** Of the steps that a unit has once, those that are close in the unit that has the most. */
+/**
+ * Pairs the kinds that occur once with their close successors, by their order in the unit that has the most
+ * of these kinds.
+ */
 function neighborsAmong(kinds: readonly ItemKind[], units: readonly Unit[]): Steps[] {
   const stepsOf = (unit: Unit): Example[] =>
     kinds.flatMap((kind) =>

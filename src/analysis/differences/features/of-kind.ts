@@ -1,4 +1,9 @@
-/** The features of one kind: its presence and count, and the values, sizes and repeats of its fields. */
+/**
+ * The features of one kind of item (a type of line, span or metric): its presence and count, and the values,
+ * sizes and repeats of its fields. A feature is measured in each unit (a run, a stretch of time or a
+ * request), and a probe measures several features in one pass. A label is a field's value as text, such as
+ * `cache=miss`.
+ */
 
 import { distinct } from '#common/collections';
 import { sortedCopy } from '#common/statistics/quantile';
@@ -10,11 +15,12 @@ import { actorOf, nounOf, presenceOf, subjectOf } from './wording.ts';
 /** What the units are. A stretch of time has no first or last item that means anything. */
 export type Scale = 'run' | 'time' | 'request';
 
-/** Fewer items in a unit give no share. */
+/** A share is only measured in a unit with at least this many items that have the field. */
 const MIN_FOR_SHARE = 10;
 
 export function probesOfKind(kind: ItemKind, fields: readonly ItemField[], scale: Scale): Probe[] {
-  // Among requests, a running number tells when in the log they were.
+  // A running number only counts lines, so it is skipped, except among requests, where it tells when in the
+  // log they were.
   const hasValues = (field: ItemField): boolean => scale === 'request' || !field.isRunning?.();
   return [
     kind.store.noun !== 'metric' && countProbe(kind),
@@ -35,7 +41,7 @@ export function probesOfKind(kind: ItemKind, fields: readonly ItemField[], scale
   ].filter((probe) => probe !== false);
 }
 
-/** Those of some items that exist. */
+/** Pairs each of the items that is defined with its kind. */
 export function examples(kind: ItemKind, ...items: (number | undefined)[]): Example[] {
   return items.flatMap((item): Example[] => (item === undefined ? [] : [[kind, item]]));
 }

@@ -1,4 +1,8 @@
-/** The features of two kinds, in any files: which comes first, and whether one is missing for an id of the other. */
+/**
+ * The features that involve two kinds of item (types of line or span), in any files: which kind comes first,
+ * and whether one kind is missing for an id of the other. A feature is measured in each unit, which is a run
+ * or a request. An `End` is one half of a pair.
+ */
 
 import { sumBy } from '#common/counting';
 import type { Example, ItemField, ItemKind } from '../evidence/evidence.ts';
@@ -6,12 +10,16 @@ import type { Unit } from '../groups/unit.ts';
 import type { Feature, FeatureValue, Probe } from './feature.ts';
 import { actorOf, eventOf } from './wording.ts';
 
-/** The pairs of this many kinds are compared, the rarest first: of those that a unit has about once, and of those with ids. */
+/**
+ * At most this many kinds are paired, the rarest first. The limit applies separately to kinds that occur
+ * about once and to kinds with ids.
+ */
 export const MAX_KINDS = 60;
-/** The ids of further kinds beyond this many items in all are not joined. */
+/** Kinds are joined by their ids, the rarest first, until they have this many items in all. */
 const MAX_JOINED_ITEMS = 3_000_000;
+/** A kind occurs "about once" if the units that have it have at most this many of its items on average. */
 const ABOUT_ONCE = 1.2;
-/** Two fields hold the same ids if this share of the fewer is among the others. */
+/** Two fields hold the same ids if this share of the smaller set of ids is also in the larger set. */
 const MIN_SHARED = 0.5;
 
 /** A kind, and its id if items are paired by that. */
@@ -20,9 +28,9 @@ export interface End {
   readonly field?: ItemField;
 }
 
-/** The kinds that half of all units have, the rarest first. */
+/** The kinds that at least half of all units have, the rarest first. */
 export interface Pairing {
-  /** Those that a unit has about once, and the others. */
+  /** `once` has the kinds that a unit has about once, and `repeated` the others. */
   readonly once: readonly ItemKind[];
   readonly repeated: readonly ItemKind[];
   /** The pairs of repeated kinds that have the same ids. */
@@ -156,7 +164,10 @@ function compare(
   return [isOrdered ? readingOf(before) : undefined, a.field && readingOf(alone)];
 }
 
-/** Positive if an item is before another. Zero if that is unknown: they have the same time or none, and two files. */
+/**
+ * Positive if `item` comes before `other`, and negative if after. Zero if that is unknown: they are in two
+ * files, and have the same time or none.
+ */
 export function leadOf(
   { store: ours }: ItemKind,
   item: number,

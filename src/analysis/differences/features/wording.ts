@@ -1,4 +1,7 @@
-/** The parts of a row's sentence that name a kind. The quote beside the sentence shows what "like this" is. */
+/**
+ * The phrases with which a row of the answer names a kind, which is one type of line, span, metric or test
+ * from one service (its owner). The quote beside the row's sentence shows what "like this" refers to.
+ */
 
 import type { ItemKind } from '../evidence/evidence.ts';
 

@@ -1,4 +1,8 @@
-/** Joins lines and spans into requests, by their trace or request id. */
+/**
+ * Joins items (lines and spans) into requests by their trace or request id, and divides the requests into a
+ * bad and a good group. A kind is all items of one type. The test is the caller's condition, such as
+ * `duration_ms>1000`.
+ */
 
 import { sumBy } from '#common/counting';
 import { groupIndexes } from '#common/group-indexes';
@@ -10,7 +14,7 @@ import { type Group, Unit } from './unit.ts';
  */
 export type Judge = (kind: ItemKind, item: number) => 'bad' | 'good' | undefined;
 
-/** The requests of which a test says something. */
+/** The requests that have at least one item to which the test applies. */
 export class Requests {
   readonly #kinds: readonly ItemKind[];
   /** For each item of each kind, one after the other: the position of its kind, and the item. */
@@ -50,7 +54,10 @@ export class Requests {
       if (this.#deciding[request] !== undefined) (bad ? this.bad : this.good).push(request);
   }
 
-  /** Whether an item says better what a request is than the one so far. Kinds are in one order, so requests agree. */
+  /**
+   * Whether the item at `at` should represent its request: the first tested item does, unless a later one is
+   * a request line or a root span. All requests visit the kinds in one order, so they choose alike.
+   */
   #isOuter(at: number, request: number): boolean {
     const known = this.#deciding[request];
     return known === undefined || (this.#isEntry(at) && !this.#isEntry(known));

@@ -1,4 +1,7 @@
-/** Cuts two periods into stretches of one length. */
+/**
+ * Cuts the bad and the good period into stretches of equal length, which serve as the samples (units) of the
+ * significance test. An item is one line, span or metric point, and a kind is all items of one type.
+ */
 
 import { quantileOfSorted, sortedCopy } from '#common/statistics/quantile';
 import type { ItemKind } from '../evidence/evidence.ts';
@@ -8,10 +11,10 @@ import { dealItems, type Unit } from './unit.ts';
 const STRETCHES = { shorter: 20, max: 200 };
 /** This share of the items at each end joins the first or last stretch, so that a stray time adds no empty ones. */
 const TAIL = 0.005;
-/** The period is judged by every item up to this many of a kind, and by evenly chosen ones beyond. */
+/** A period's start and end are estimated from at most this many evenly chosen items of each kind. */
 const POINTS_OF_KIND = 1_000;
 
-/** Undefined if a side has no times, or only one. */
+/** The stretches of each period. Undefined if a period has no times, or all its times are equal. */
 export function dealByTime(kinds: readonly ItemKind[]): { bad: Unit[]; good: Unit[] } | undefined {
   const times: number[][] = [[], []];
   for (const { store, items } of kinds)

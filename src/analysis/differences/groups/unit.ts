@@ -1,4 +1,8 @@
-/** The units that are compared: runs, stretches of time, or requests. */
+/**
+ * A unit is one member of the bad or the good group: a run, a stretch of time or a request. It holds its
+ * items (lines, spans and metric points) by their kind, or type. Side 0 is the bad input, and side 1 the good
+ * one.
+ */
 
 import { partitionPoint } from '#common/binary-search';
 import { sumBy } from '#common/counting';
@@ -32,7 +36,7 @@ export class Unit {
     });
   }
 
-  /** In time order. */
+  /** The unit's items of one kind, in time order. */
   itemsOf(kind: ItemKind): readonly number[] {
     const items = this.#items.get(kind) ?? [];
     if (this.#unsorted.delete(kind))

@@ -1,4 +1,9 @@
-/** How the requests of a route ended, and whether they now go wrong in another way. */
+/**
+ * For the verification of a fix: reads how the requests of a route ended, and checks whether the later run's
+ * requests go wrong in another way, such as timing out instead of failing. An item is one request line or
+ * span, and a kind is all items of a route. A sign is one symptom, counted in the earlier and in the later
+ * run.
+ */
 
 import { tally } from '#common/collections';
 import { median } from '#common/statistics/quantile';
@@ -16,7 +21,10 @@ interface Endings {
   statusOf(item: number): number;
 }
 
-/** Far longer than the median of the good requests is both this many times as long, and this much longer. */
+/**
+ * A request counts as slow if it exceeds the median of the good requests both by this factor and by this many
+ * milliseconds.
+ */
 const FAR_LONGER = { factor: 10, ms: 250 };
 
 export function endingsOf({ lines }: RunPair, { store }: ItemKind): Endings {

@@ -1,4 +1,10 @@
-/** Finds the operation that an error of the earlier run belongs to. */
+/**
+ * Finds the operation that an error of the earlier run belongs to. The absence of an error only shows a fix
+ * if that operation ran again in the later run.
+ *
+ * An item is one line or span, and a kind is all items of one type. A routine is an ordinary kind that the
+ * failing service logs repeatedly. A step is a kind that marks one execution of the operation.
+ */
 
 import { distinct, maxBy, memoize, tally } from '#common/collections';
 import { sumBy } from '#common/counting';
@@ -12,15 +18,18 @@ import { periodOf } from './sign.ts';
 const [MAX_ERRORS, REACH] = [30, 30];
 /** The most frequent kinds of a service whose wording is compared. */
 const MAX_ROUTINES = 200;
-/** A line is routine from this many records. */
+/** A kind needs this many records to be a routine. `byPosition` also needs this many errors. */
 const MIN_ROUTINE = 3;
-/** From this many records on, a line has a rate. */
+/** A kind needs this many records before the errors for its rate to be estimated. */
 const MIN_REGULAR = 10;
 /** A line accompanies an error if it is next to this share of them. */
 const MOSTLY = 0.8;
-/** Two lines are of one moment if they are closer than this share of the usual wait for one. */
+/**
+ * An error and a routine line belong to one moment if they are closer than this share of the routine's mean
+ * interval.
+ */
 const SAME_MOMENT = 0.1;
-/** These run whether or not any work does. */
+/** Matches health checks and the like, which run whether or not any work does. */
 const PROBE = /health|\bping|\bready|readiness|\blive[zn]|heartbeat|keep-?alive|\/metrics/i;
 const COMMON_WORDS = new Set(
   'with from after could cannot while this that error request duration'.split(' '),
@@ -67,7 +76,10 @@ export function stepsOf(pair: RunPair, errors: readonly number[], onsetMs: numbe
   return distinct([step], step.name ? [] : alike);
 }
 
-/** Whether a line is missing about as often as the errors occur, and more often than by chance. */
+/**
+ * Whether the errors take the place of a routine line: while they occur, it falls short of its earlier rate
+ * by at least half their number, and by two standard deviations of a Poisson count.
+ */
 function isDisplaced(times: readonly number[], errorTimes: readonly number[]): boolean {
   const during = periodOf(errorTimes);
   const before = times.filter((timeMs) => timeMs < during.startMs);
@@ -79,7 +91,7 @@ function isDisplaced(times: readonly number[], errorTimes: readonly number[]): b
   return missing >= Math.max(errorTimes.length / 2, 2 * Math.sqrt(expected));
 }
 
-/** Without a plural or a tense, so that `orders` meets `order`. */
+/** The distinctive words of a text, without endings, so that `orders` matches `order`. */
 function wordsOf(text: string): string[] {
   const words = text.toLowerCase().match(/\b[a-z]{4,30}\b(?!=)/g) ?? [];
   return words.flatMap((word) => (COMMON_WORDS.has(word) ? [] : word.replace(/(?:s|ed|ing)$/, '')));
@@ -108,7 +120,7 @@ function bySharedValue(
   routines: ReadonlySet<ItemKind>,
 ): ItemKind | undefined {
   const { table, slotsOf } = pair.lines.sideOf(EARLIER);
-  // One small number is equal to another by chance.
+  // With one or two errors, numbers are not used, since small numbers are equal by chance.
   const valuesOf = (row: number): number[] =>
     slotsOf(row)
       .filter(({ isInBody, unit, isNumber }) => isInBody && unit === '' && (!isNumber || errors.length > 2))
@@ -125,7 +137,10 @@ function bySharedValue(
   return best && shared(best).size >= MOSTLY * errors.length ? best : undefined;
 }
 
-/** The routine line next to most errors, unless it would be there anyway because it fills the log. */
+/**
+ * The routine that is next to most errors. A routine with over a third of the routine lines would be there
+ * anyway, so it must also be close in time.
+ */
 function byPosition(
   pair: RunPair,
   errors: readonly number[],

@@ -1,4 +1,11 @@
-/** The sorts of problem that a caller can pass in, and how each is looked for in the later run. */
+/**
+ * The types of problem that the verification of a fix accepts, and how each is looked for in the later run.
+ *
+ * Each problem gives signs: symptoms that are counted in the earlier and the later run, with an outcome such
+ * as `gone`. An item is one line, span or metric point, and a kind is all items of one type. A step is a kind
+ * that marks one execution of the affected work, and a trial is an execution that could have gone wrong. A
+ * lack is a clause that says why the later run proves nothing; it turns `gone` into `not exercised`.
+ */
 
 import { distinct, maxBy } from '#common/collections';
 import { contains, type Period } from '#common/interval';
@@ -17,7 +24,7 @@ import { stepsOf } from './operation.ts';
 import { EARLIER, LATER, type RowTest, type RunPair } from './run-pair.ts';
 import { judge, lackOfTime, MIN_FACTOR, periodOf, type Sign, type Trials } from './sign.ts';
 
-/** Rows are those of the earlier run's table. */
+/** A problem of the earlier run. Its rows are row numbers in that run's table of records. */
 export type EarlierProblem = { readonly period: Period | undefined } & (
   | {
       readonly type: 'requests';
@@ -86,7 +93,7 @@ export function signsOf(pair: RunPair, problem: EarlierProblem): Sign[] {
   }
 }
 
-/** @param lack overrides `gone` */
+/** @param lack if given, turns the outcome `gone` into `not exercised` */
 function signOf(
   row: BeforeAndAfter,
   sentence: string,
@@ -116,7 +123,10 @@ function lackOfSteps(pair: RunPair, steps: readonly ItemKind[]): string | undefi
   return lackOfNodes(pair, distinct(writers), false);
 }
 
-/** Another replica's work shows nothing about one that alone had the problem. */
+/**
+ * If only some replicas had the problem, names one that did not run the step again. Work on other replicas
+ * shows nothing about it.
+ */
 function lackOfReplica(pair: RunPair, bad: readonly number[], step: ItemKind): string | undefined {
   if (step.store !== pair.lines) return undefined;
   const [before, now] = [EARLIER, LATER].map(

@@ -1,4 +1,9 @@
-/** The evidence of an earlier and a later run, as verification looks things up in it. */
+/**
+ * Look-ups in the evidence of two runs, for the verification of a fix: the earlier run, which had the
+ * problem, and the later one. Each run is a side. An item is one line, span or metric point, and a kind is
+ * all items of one type. A row is a record's number in its side's table, and a form is all lines that differ
+ * only in their variable parts.
+ */
 
 import { memoize } from '#common/collections';
 import { contains, type Period } from '#common/interval';
@@ -22,7 +27,7 @@ export class RunPair {
   readonly lines: LineStore;
   readonly kinds: readonly ItemKind[];
   readonly #asked: Period;
-  /** By item of a line: the position of its kind from 1. */
+  /** For each line's item: the index of its kind plus 1, or 0 if it has no kind. */
   readonly #kindAt: Int32Array;
   /** By side and form: its text without the level, so that an error is found after it was demoted. */
   readonly #wordings: readonly (readonly string[])[];
@@ -85,7 +90,8 @@ export class RunPair {
   }
 
   /**
-   * Those of some writers of the earlier run that the later one lacks. A lone log may have any name, unless its records state one.
+   * The `nodes` of the earlier run that the later run lacks. If each run has a single log, the names need not
+   * match, unless the records state them.
    * @param isEach whether another replica does not stand in for one, unless it is a pod or there are as many as before
    */
   absent(nodes: readonly string[], isEach: boolean): string[] {

@@ -1,4 +1,8 @@
-/** One sign of a problem, counted in the run that had it and in a later one, and what the counts show. */
+/**
+ * Judges one sign (a countable symptom of a problem) from its counts in the earlier run, which had the
+ * problem, and in a later run. The outcome is `gone`, `reduced`, `still there`, or `not exercised` if the
+ * later run did too little work to tell.
+ */
 
 import { duration } from '#common/format-numbers';
 import { contains, type Period } from '#common/interval';
@@ -51,6 +55,9 @@ export function judge(
   const usual = shareOf(earlier, (timeMs) => timeMs < onsetMs);
   const since = shareOf(earlier, (timeMs) => !(timeMs < onsetMs));
   const during = period ? shareOf(earlier, (timeMs) => contains(period, timeMs)) : whole;
+  // The later run is back at the normal rate if it is nearer to the rate before the problem than to that of
+  // the whole earlier run, not significantly above the former, and significantly below the rate during the
+  // problem.
   const isNormal =
     (usual.bad > 0 || (isTail && usual.all > 0)) &&
     rateOf(usual) < rateOf(whole) &&
@@ -90,7 +97,7 @@ export function lackOfTime(
     : undefined;
 }
 
-/** Without any time, it ends before it starts. */
+/** The period from the first to the last known time. Without any, it runs from Infinity to -Infinity. */
 export function periodOf(times: readonly number[]): Period {
   const known = times.filter((timeMs) => !Number.isNaN(timeMs));
   return {

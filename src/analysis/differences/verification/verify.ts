@@ -1,4 +1,9 @@
-/** Decides whether the incident of an earlier run is gone in a later one. */
+/**
+ * Decides whether the incident of an earlier run is gone in a later run, and lists what became worse. Each
+ * problem gives signs: symptoms that are counted in both runs, each with its own outcome. A complaint is a
+ * type of error or warning in the later run, and a successor is a complaint that may have taken the problem's
+ * place.
+ */
 
 import { distinct, firstOfEach } from '#common/collections';
 import { sumBy } from '#common/counting';
@@ -57,7 +62,8 @@ export function verify(pair: RunPair, findings: Findings): Verification {
     errors < MIN_REPEATS &&
     !successors.some(({ isFatal }) => isFatal) &&
     main.every(({ count = Infinity }) => count >= MIN_FACTOR * errors);
-  // A new failure may be the old one in other words, or keep the work from reaching it. It is no sign of either.
+  // A new failure may be the old one in other words, or keep the work from reaching it. So it casts doubt,
+  // and proves neither a fix nor a recurrence.
   const replacement = (isStray ? undefined : successor) ?? failures[0]?.what;
   const doubt =
     findings.doubts[0] ?? (replacement && `a new failure may hide the earlier one: ${replacement}`);
@@ -102,8 +108,8 @@ function decide(
 }
 
 /**
- * The complaints that are new or far more frequent. One may take the place of the problem if it makes an incident, or is an
- * error of the same services.
+ * The complaints that are new or far more frequent. A complaint is a successor if it is fatal, makes an
+ * incident, or is an error of the services that had the problem.
  */
 function grownComplaints(
   pair: RunPair,

@@ -1,3 +1,12 @@
+/**
+ * Checks whether a history of client operations is linearizable: whether some order of the operations
+ * respects real time and gives the recorded results on a sequential model of the object. It chooses the
+ * model, runs the search for each key, and explains violations.
+ *
+ * A step is an operation as the search sees it. An indeterminate step may or may not have taken effect. The
+ * exact search uses such a step at most once. The relaxed search may repeat it, which is cheaper, but can
+ * only prove a violation.
+ */
 import { countedOf } from '#common/plural';
 import type { HistoryArguments, ModelName } from '../arguments.ts';
 import type { CheckBudget, CheckResult, HistoryAnomaly } from '../check.ts';
@@ -220,7 +229,9 @@ async function decide(
   return { end: await run(search, budget), search };
 }
 
-/** Runs a search in slices, until it ends or reaches a limit. That on its work gives `timeout`. */
+/**
+ * Runs a search in time slices, until it ends or reaches a limit. Exceeding `maxWork` also gives `timeout`.
+ */
 async function run(
   search: LinearizationSearch,
   budget: CheckBudget,

@@ -1,3 +1,8 @@
+/**
+ * Shrinks a history that is not linearizable to a few operations that contradict each other, and explains the
+ * contradiction as an anomaly. A step is an operation as the search sees it. The stuck step is the first one
+ * that no valid order could include.
+ */
 import type { CheckBudget, HistoryAnomaly } from '../check.ts';
 import {
   type ClientOperation,

@@ -1,3 +1,8 @@
+/**
+ * Guesses what a register held before its history began, so that an early read of that value is not reported
+ * as a violation. An operation's `calledAt` and `endedAt` are positions in the sequence of the history's
+ * events.
+ */
 import { type ClientOperation, isFunction } from '../operation.ts';
 import { canonicalize, type HistoryValue, isList } from '../value.ts';
 

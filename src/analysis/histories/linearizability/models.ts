@@ -1,3 +1,8 @@
+/**
+ * The sequential models against which linearizability is checked: register, multi-register, mutex, queue and
+ * set. A model says what an operation does to the object's state when it runs alone, and whether its recorded
+ * result is possible there.
+ */
 import { UserError } from '#common/user-error';
 import { type ClientOperation, isFunction, resolveFunction } from '../operation.ts';
 import { canonicalize, formatValue, type HistoryValue, isList, isMap } from '../value.ts';

@@ -50,7 +50,8 @@ export function checkQueueOrder(operations: readonly ClientOperation[]): Contrad
     [element.dequeue, element.leavesAt] = [dequeue, dequeue.calledAt];
   }
 
-  // The dequeues without a result explain the most if they took the oldest elements that nobody received.
+  // Dequeues with an unknown result are assumed to have taken the oldest elements that nobody received, which
+  // is the best case for the history.
   const elements = [...byValue.values()];
   const missing = elements.filter(({ dequeue }) => dequeue === undefined);
   const unknown = dequeues.filter(({ value }) => value === undefined).sort((a, b) => a.calledAt - b.calledAt);

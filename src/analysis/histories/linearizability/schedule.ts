@@ -1,3 +1,9 @@
+/**
+ * Encodes the operations on one object as integers and flat arrays, so that the search for a linearization (a
+ * valid sequential order) is fast. A step is an operation in this encoding, and an action is its function
+ * with the arguments and the result. An indeterminate step never completed, so it may or may not have taken
+ * effect. The byte counts are rough estimates for the memory limit.
+ */
 import type { ClientOperation } from '../operation.ts';
 import { canonicalize, type HistoryValue } from '../value.ts';
 import type { ModelAction, ObjectModel } from './models.ts';

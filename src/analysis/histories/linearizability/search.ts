@@ -1,3 +1,8 @@
+/**
+ * The depth-first search for a linearization: a sequential order of a history's operations (steps) that
+ * explains their results. A pending step is in flight at the current position of the schedule. An
+ * indeterminate step never completed, so it may take effect at any later time, or never.
+ */
 import { IndeterminateCounts, type Schedule, type Transitions } from './schedule.ts';
 
 export type SearchOutcome = 'found' | 'impossible' | 'timeout' | 'out-of-memory';
@@ -7,6 +12,7 @@ const POSITION = 0;
 const STATE = 1;
 const BITS = 2;
 const POINTS_PER_LIMIT_CHECK = 2048;
+/** The most possible states that are kept to explain a violation. */
 const MAX_STATES = 6;
 
 /**
@@ -108,7 +114,8 @@ export class LinearizationSearch {
       } else if (step?.optional === true) bit = bits[position] ?? 0;
       else continue;
       if (next < 0) continue;
-      // So can those that are overwritten before anything has seen them.
+      // Indeterminate steps that this step overwrites before any read has seen them are treated as unused
+      // again.
       if (seen < top && actionId >= 0 && this.#transitions.next(this.#at(seen, STATE), actionId) === next)
         used = this.#at(seen, this.#width - 2);
       if (bit < 0 && !this.isRelaxed) used = this.#counts.use(used, choice - inFlight);

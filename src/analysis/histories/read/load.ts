@@ -1,3 +1,7 @@
+/**
+ * Loads a history from a file or from the request, and pairs its events (invocations and completions) into
+ * operations. A process is one client. The nemesis is the process with which Jepsen injects faults.
+ */
 import { counted } from '#common/plural';
 import type { RunContext } from '#common/run-context';
 import { UserError } from '#common/user-error';

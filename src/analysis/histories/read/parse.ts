@@ -1,3 +1,8 @@
+/**
+ * Parses the text of a history into events, each the invocation or the completion of a client's operation. It
+ * reads Jepsen's formats (EDN records and log lines) and JSON, and accepts the usual synonyms for the names
+ * of fields and event types.
+ */
 import { countedOf, plural } from '#common/plural';
 import { UserError } from '#common/user-error';
 import type { HistoryEvent } from '../operation.ts';

@@ -1,3 +1,8 @@
+/**
+ * Checks a history of transactions against isolation levels: builds the graph of dependencies between the
+ * transactions, searches it for cycles, and reports the anomalies that the requested levels forbid.
+ * `isolation-levels.ts` explains names such as G1a.
+ */
 import { listAndCount } from '#common/shorten';
 import type { HistoryArguments } from '../arguments.ts';
 import { AnomalyList, type CheckBudget, type CheckResult, type HistoryAnomaly } from '../check.ts';
@@ -49,6 +54,7 @@ export async function checkTransactions(
   findLostUpdates(transactions, anomalies);
   if (isList) analyzeListAppend(transactions, writers, dependencies, anomalies);
   const unwritten = isList ? [] : analyzeRwRegister(transactions, writers, request, dependencies, anomalies);
+  // 1 if only data dependencies matter, 2 if process order does too, and 3 if real-time order does as well.
   const orders =
     ORDERS.findLastIndex((order) => [...forbiddenTypes].some((type) => type.endsWith(order))) + 1;
   if (orders > 1) for (const [a, b] of processOrder(transactions)) dependencies.add(a.id, b.id, PROCESS);

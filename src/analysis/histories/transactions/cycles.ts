@@ -1,3 +1,12 @@
+/**
+ * Finds and explains cycles in the graph of dependencies between transactions. A cycle means that no serial
+ * order explains them.
+ *
+ * The edges are write-write (WW), write-read (WR) and read-write (RW, an anti-dependency: the reader missed
+ * the write). A cycle's `kind` is its index in `CYCLES`: G0 (0) has only WW edges, G1c (1) also WR edges,
+ * G-single (2) exactly one RW edge, G-nonadjacent (3) RW edges that never follow each other, and G2 (4) any
+ * RW edges.
+ */
 import { counted } from '#common/plural';
 import type { CheckBudget, HistoryAnomaly } from '../check.ts';
 import type { ClientOperation } from '../operation.ts';

@@ -1,3 +1,8 @@
+/**
+ * The dependencies between transactions, each of which says that one transaction must come before another.
+ * They follow from the data that the transactions read and wrote, from the order within one client (process),
+ * or from real time.
+ */
 import type { HistoryValue } from '../value.ts';
 import type { Transaction } from './transaction.ts';
 
@@ -34,6 +39,7 @@ export class TransactionDependencies {
 
   add(from: number, to: number, kind: number, key?: string, value?: HistoryValue): void {
     if (from === to) return;
+    // The flags are below 32, so this number is unique for each pair and type.
     const name = (from * this.#count + to) * 32 + kind;
     if (this.#known.has(name)) return;
     this.#known.add(name);

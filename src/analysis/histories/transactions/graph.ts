@@ -1,3 +1,7 @@
+/**
+ * A compact directed graph with the two searches that finding dependency cycles among transactions needs:
+ * strongly connected components and shortest paths.
+ */
 import { groupIndexes } from '#common/group-indexes';
 
 /** An edge is identified by its index in the list that the graph was built from. */

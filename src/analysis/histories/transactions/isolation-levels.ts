@@ -1,3 +1,11 @@
+/**
+ * Maps isolation levels to the types of anomaly that they forbid, and anomalies to the levels that they rule
+ * out.
+ *
+ * The names are Adya's. G1a is a read of an aborted write, and G1b a read of an intermediate one. The others
+ * are cycles of dependencies among transactions: G0 has only write-write edges, G1c also write-read edges,
+ * G-single one read-write edge, G-nonadjacent several that are never adjacent, and G2 any read-write edges.
+ */
 import { unknownValue } from '#common/nearest-name';
 import { UserError } from '#common/user-error';
 import { CYCLES, ORDERS } from './cycles.ts';
@@ -6,7 +14,10 @@ import { CYCLES, ORDERS } from './cycles.ts';
 const UNCOMMITTED = ['G1a', 'G1b', 'dirty-update', 'incompatible-order', 'future-read'];
 
 interface IsolationLevel {
-  /** How many of {@link CYCLES} it forbids. `also` lists the other forbidden anomalies. */
+  /**
+   * The level forbids this many of {@link CYCLES}, from the first on. `also` lists its other forbidden
+   * anomalies.
+   */
   cycles: number;
   also: readonly string[];
 }
@@ -69,6 +80,9 @@ const FORBIDDEN: ReadonlyMap<string, ReadonlySet<string>> = new Map([
   [STRICTEST, forbiddenBy('serializable', 3)],
 ]);
 
+/**
+ * @param orders 1 for cycles of data dependencies only, 2 to add process order, and 3 to add real-time order
+ */
 function forbiddenBy(name: string, orders: number): Set<string> {
   const { cycles = 0, also = [] } = LEVELS[name] ?? {};
   const cycleTypes = ORDERS.slice(0, orders).flatMap((order) =>

@@ -1,3 +1,9 @@
+/**
+ * Analyzes transactions that append unique values to lists and read them. It finds anomalies and the
+ * dependencies between transactions: WW (one appended after the other), WR (one read the other's append) and
+ * RW (one read the list before the other appended). G1a is a read of an aborted append, and G1b a read of an
+ * intermediate one.
+ */
 import { firstOfEach, maxBy } from '#common/collections';
 import type { AnomalyList } from '../check.ts';
 import type { ClientOperation } from '../operation.ts';

@@ -1,3 +1,9 @@
+/**
+ * Analyzes transactions that read and write registers. It finds anomalies and the dependencies between
+ * transactions: WW (one overwrote the other's value), WR (one read the other's value) and RW (one read a
+ * value that the other overwrote). A version is one value of a register. G1a is a read of an aborted write,
+ * and G1b a read of an intermediate one.
+ */
 import type { HistoryArguments } from '../arguments.ts';
 import type { AnomalyList } from '../check.ts';
 import { failedAfter } from '../operation.ts';

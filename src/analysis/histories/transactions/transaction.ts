@@ -1,3 +1,8 @@
+/**
+ * Parses the transactions of a history into their reads and writes, indexes who wrote each value, and finds
+ * the anomalies that need no dependency graph: lost updates, and transactions that contradict themselves. A
+ * transaction's outcome is `ok`, `fail` (it had no effect) or `info` (it may have had one).
+ */
 import { UserError } from '#common/user-error';
 import type { AnomalyList } from '../check.ts';
 import type { ClientOperation } from '../operation.ts';

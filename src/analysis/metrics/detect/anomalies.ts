@@ -1,4 +1,15 @@
-/** Runs the detectors on one series and names what they find. */
+/**
+ * Runs the detectors on one series and classifies each finding as an anomaly: a step, spike, trend, gap,
+ * counter reset or saturation.
+ *
+ * A signal is a series as analyzed, with counters as rates. The window is the time in question, and the
+ * baseline is the normal data that it is compared with. An episode is a stretch in which the series leaves
+ * its level. A spread is a robust estimate of the standard deviation. A sawtooth climbs and falls back
+ * repeatedly. Thinning is the sampling of a long series, which keeps the extremes of the dropped points.
+ *
+ * An anomaly's score, from 0 to 1, serves for ranking. A saturation scores at least 0.7 if it is new and 0.3
+ * if not, restarts 0.6 to 0.8, a gap up to 0.75, and a counter reset 0.55.
+ */
 
 import { countBelow } from '#common/binary-search';
 import { median, sortedCopy } from '#common/statistics/quantile';
@@ -52,11 +63,14 @@ export interface Anomaly {
   readonly values?: readonly number[];
   /** The number of resets, or of missing points. */
   readonly count?: number;
-  /** Set if it comes and goes: the number of points that left the usual level, and of all during it. */
+  /**
+   * Set if the anomaly comes and goes: how many of its points left the usual level, and how many points it
+   * spans.
+   */
   readonly affected?: readonly [some: number, all: number] | undefined;
   /** The other series with the same gap or reset. */
   readonly sharedWith?: readonly MetricSignal[];
-  /** Its row in the table, if it can do harm. */
+  /** The anomaly's entry for the ranking of suspects, if it can do harm. */
   readonly row?: Difference | undefined;
 }
 
@@ -99,7 +113,8 @@ export function findLevelChange(subject: Subject, tried: number): Anomaly | unde
   const { signal, window, baseline, reference } = subject;
   if (window.values.length === 0 || signal.meaning === 'timestamp') return undefined;
   if (signal.meaning === 'restarts') return findRestarts(subject);
-  // Most series of a device never move. One may stand at its limit, though.
+  // A shortcut for constant series, which most of a device's are. A constant series may still be at its
+  // limit, though.
   const isFlat = !baseline && !window.thinned && window.sorted[0] === window.sorted.at(-1);
   if (isFlat && findSaturation(signal, window, undefined) === undefined) return undefined;
   const sensitivity = sensitivityOf(signal, tried);
@@ -127,14 +142,14 @@ export function findLevelChange(subject: Subject, tried: number): Anomaly | unde
 }
 
 /**
- * A level recurs if each of this many parts of a change has that share of its points there. They are within some spreads
- * of the level, and the change is larger than several times that.
+ * The old level recurs if, in each of `parts` equal parts of a change, more than `share` of the points are
+ * near it. This is only tested if the change is at least `factor` times `spreads` spreads of the old level.
  */
 const RECURRING = { parts: 3, share: 0.1, spreads: 3, factor: 3 };
 
 /**
- * A series has not moved while its old level keeps returning, as when a second process begins to write to it. The points
- * that left the level are then spikes.
+ * Reclassifies a change as spikes if the old level keeps returning during it, as when a second process begins
+ * to write to the series.
  */
 function withRecurringLevel(anomaly: Anomaly, { signal, window, baseline }: Subject): Anomaly {
   const { change, start, end = Infinity, before, during = before, affected } = anomaly;
@@ -202,7 +217,8 @@ function fromSawtooth(
 
 function sensitivityOf(signal: MetricSignal, tried: number): Sensitivity {
   const full = signal.role === 'success' ? fullScaleOf(signal.series, extremesOf(signal).max) : undefined;
-  // A success rate that falls from 99.9% to 98% has changed twentyfold.
+  // A success rate above 90% is measured by its failures: from 95% to 90%, they double. Failures count as at
+  // least 2%, so that a tiny dip from 99.99% is not a large change.
   const magnitude = (level: number): number =>
     full !== undefined && level > 0.9 * full && level <= full
       ? Math.max(full - level, 0.02 * full)
@@ -219,7 +235,10 @@ const SPIKE = { points: 5, share: 0.1 };
 
 /** An episode goes on while its series keeps this share of its height, and is this many spreads from its usual level. */
 const UNSETTLED = { share: 0.25, spreads: 6 };
-/** The drift of baseline files is the range of the medians of this many blocks. */
+/**
+ * The drift of baseline files is the range of the medians of this many blocks. A change under twice the drift
+ * is not significant.
+ */
 const DRIFT_BLOCKS = 4;
 
 /** The main episode among values that belong to the points of the window, as a step, spike or trend. */
@@ -265,7 +284,10 @@ function findShift(
   };
 }
 
-/** Grows with the distance in units of `spread` and with the relative change, each with diminishing returns. */
+/**
+ * A score from 0 to 1. It grows with the change in units of `spread` and with the relative change, each with
+ * diminishing returns.
+ */
 function scoreOf(
   { before, during }: Pick<LevelChange, 'before' | 'during'>,
   spread: number,
@@ -278,7 +300,10 @@ function scoreOf(
   return (distance / (distance + 1)) * (1 - 1 / (1 + 2 * Math.sqrt(Math.min(relative, 100))));
 }
 
-/** A ramp in the window and the time before it, unless it ended before the window or the baseline files have it too. */
+/**
+ * A ramp in the window and the time before it, unless it ended before the window or the baseline files have
+ * one of over half its height.
+ */
 function findTrend(
   { signal, window, reference }: Subject,
   history: Points,
@@ -301,8 +326,8 @@ function findTrend(
 const HEAD_POINTS = SPIKE.points + 1;
 
 /**
- * A spike among the first points. They have no level before them, so the later points are their baseline. A low start is
- * none, since most series begin at zero.
+ * A spike among the first points. They have no level before them, so the later points are their baseline. A
+ * start on the harmless side is not reported, since most series begin at zero.
  */
 function earlySpike(subject: Subject, sensitivity: Sensitivity): Anomaly | undefined {
   const { times, values } = subject.window;
@@ -313,7 +338,7 @@ function earlySpike(subject: Subject, sensitivity: Sensitivity): Anomaly | undef
   // Most series end the test here: many later points are as bad as any of the first.
   const worst = Math.max(...head.subarray(0, MIN_BASELINE_POINTS).map((value) => worse * value));
   if (rest.filter((value) => worse * value >= worst).length > SPIKE.share * rest.length) return undefined;
-  // The limit is that of a search in the whole series.
+  // Raising the number of tests makes the significance limit as strict as for a search of the whole series.
   const tried = (sensitivity.tried * values.length) / length;
   const found = findShift(subject, head, rest, { ...sensitivity, tried });
   if (!found?.isSignificant || found.change !== 'spike') return undefined;

@@ -1,4 +1,11 @@
-/** Finds the stretch in which a series leaves its level, with the tests that the diagnosis applies to log lines. */
+/**
+ * Finds episodes, the stretches in which a series leaves its usual level, and ramps, in which it rises or
+ * falls for good. The statistical tests are those that the diagnosis applies to log lines.
+ *
+ * `before` is the usual level, `during` the episode's level, and the height is their difference. An excursion
+ * is another stretch that gets about as far. A plateau is an episode that stays at several times the usual
+ * level. `sizes` are the values on the compressed scale of `scaleOf`.
+ */
 
 import { sampleCorrelation } from 'simple-statistics';
 import { maxBy } from '#common/collections';
@@ -20,7 +27,10 @@ export interface LevelChange extends IndexRange {
   readonly isSignificant: boolean;
   /** How often the series does something similar at other times. */
   readonly precedents: number;
-  /** Set if only some of its points left the usual level: how many. `during` is their median. */
+  /**
+   * Set if only some of the episode's points left the usual level: their number. `during` is then their
+   * median.
+   */
   readonly count?: number;
 }
 
@@ -47,16 +57,20 @@ const NOISE_AT_ZERO = 0.001;
 const SIMILAR_HEIGHT = 0.6;
 /** Excursions that fill more of the other points than this are part of their level, not earlier incidents. */
 const MAX_INCIDENT_SHARE = 0.4;
-/** A plateau has this many points, of which three in four are this many times the level before it. */
+/**
+ * A plateau has at least `points` points, and three quarters of them exceed `factor` times the level before
+ * it.
+ */
 const PLATEAU = { points: 3, factor: 5 };
-/** A cycle is known from this many times between its runs. */
+/** Excursions count as a regular cycle from this many intervals between them. */
 const CYCLE_REPEATS = 2;
 /** A problem that worsens is followed back through at most this many stages. */
 const MAX_STAGES = 8;
 
 /** The least noise that is assumed around a level. */
 export function noiseFloor(level: number, { quantum, magnitude }: Sensitivity): number {
-  // A count of zero may become one by chance. A count that stands at another value is a state.
+  // A count at zero may become 1 by chance, so its noise is half an event. A count that is steady at another
+  // value describes a state.
   if (level === 0) return quantum > 0 ? quantum / 2 : NOISE_AT_ZERO;
   return MIN_RELATIVE_NOISE * magnitude(level);
 }
@@ -103,7 +117,10 @@ function scaleOf(
   return { sizeOf, minVariance: (floor / (level + unit)) ** 2 };
 }
 
-/** The interval whose level differs most, unless the series has a habit of doing that. */
+/**
+ * The interval whose level differs most from the rest, unless such intervals recur as part of the series'
+ * normal behavior.
+ */
 function testLevel(
   values: Float64Array,
   baselineLength: number,
@@ -137,9 +154,11 @@ function testLevel(
   // What came first is the normal level.
   const episode =
     from > 0 ? { from, to, before, during } : { from: to, to: values.length, before: during, during: before };
-  // A series does not wander to several times its level, however smoothly it gets there.
+  // Noise does not carry a series to several times its level, so such a rise is not discounted for being
+  // smooth.
   const isSeveralfold = episode.before > 0 && episode.during > MIN_FACTOR * episode.before;
-  // Beside a plateau every outlier is another incident. Beside a lesser episode, short ones are the tail of the noise.
+  // Other incidents are left out of the noise estimate. Beside a plateau, even a single high point is an
+  // incident. Beside a lesser episode, single points count as noise.
   const isPlateau =
     isSeveralfold &&
     length >= PLATEAU.points &&
@@ -154,7 +173,8 @@ function testLevel(
     { minVariance, isCorrelated: !isSeveralfold },
     isPlateau,
   );
-  // Noise has a best interval of each width at each point, and the widths double. It has no plateaus.
+  // The number of intervals in which noise could score by chance: one for each start and each doubling of the
+  // width. Noise makes no plateaus, so for a plateau only the starts count.
   const intervals = cuts.length * (isPlateau ? 1 : Math.log2(values.length));
   const isSignificant =
     score >= limitFor(sensitivity.tried, intervals) && !isWithinSweep(rest, before, during);
@@ -178,7 +198,8 @@ function heightsOf(
 }
 
 /**
- * The score of an interval, which other incidents must not hide. Those that adjoin it are part of it.
+ * The score of an interval, with distant incidents removed so that they do not inflate the noise. Incidents
+ * within half the interval's length are merged into it.
  * @param skipsEdge whether to leave out the point before it, which may be a mean of both levels
  */
 function scoreAmong(
@@ -201,7 +222,10 @@ function scoreAmong(
   return shiftScore(without(sizes, removed), { from: from - moved, to: to - moved }, noise);
 }
 
-/** For a series that mostly stands at one value, such as an error count: where it is worse than that more often. */
+/**
+ * For a series that mostly has one value, such as an error count of 0: the stretch in which worse values
+ * become more frequent.
+ */
 function testRate(
   values: Float64Array,
   baselineLength: number,
@@ -232,7 +256,7 @@ function testRate(
   };
 }
 
-/** A ramp is sought in the medians of at most this many blocks, and spans at least that many. */
+/** A ramp is sought in the medians of at most `blocks` blocks, and spans at least `minBlocks` of them. */
 const RAMP = { blocks: 20, minBlocks: 3 };
 
 /** Significant growth or decline that stays, such as a leak: where it happens, and the levels at both ends. */
@@ -241,7 +265,8 @@ export function findRamp(values: Float64Array, sensitivity: Sensitivity): LevelC
   const levels = blockMedians(values, count);
   const [before = 0, during = 0] = [levels[0], levels.at(-1)];
   const change = Math.abs(during - before);
-  // A series that comes back much of the way has no direction.
+  // The net change must be two thirds of the range, since a series that comes back much of the way has no
+  // direction.
   if (!isLarge(before, during, sensitivity) || change < (2 / 3) * (Math.max(...levels) - Math.min(...levels)))
     return undefined;
   const shares = [...levels].map((level) => level / change);

@@ -1,4 +1,7 @@
-/** Finds where a series that reports regularly has no points. */
+/**
+ * Finds where a series that reports at regular intervals has no points, which suggests that its process or
+ * its collector was down.
+ */
 
 import { maxBy } from '#common/collections';
 import { limitFor } from '#common/statistics/change-test';
@@ -13,7 +16,9 @@ export interface Gap {
   readonly missing: number;
 }
 
+/** One or two missed points are no gap. */
 const MIN_MISSING = 3;
+/** Fewer points do not show the usual interval. */
 const MIN_POINTS = 4;
 /** Points that are much closer together than the gap is long are a burst of events, and follow no schedule. */
 const MAX_MISSING_PER_POINT = 1000;
@@ -44,6 +49,7 @@ export function findGap(
   if (longest === undefined || longest.missing < MIN_MISSING) return undefined;
   if (longest.missing > MAX_MISSING_PER_POINT * times.length) return undefined;
   const others = gaps.filter((gap) => gap !== longest);
+  // Three more gaps of over half this length suggest a schedule.
   if (others.filter(({ missing }) => missing > longest.missing / 2).length >= 3) return undefined;
   const skipped = others.reduce((sum, { missing }) => sum + Math.min(missing, longest.missing / 2), 0);
   const score = logLikelihoodRatio(longest.missing, longest.missing, skipped, skipped + times.length);

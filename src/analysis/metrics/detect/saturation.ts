@@ -1,4 +1,8 @@
-/** Finds a series that is held at a limit. */
+/**
+ * Finds a series that is held at a limit, such as a CPU at 100% or a pool at its maximum size. A signal is a
+ * series as analyzed, and its role says what it measures. Full scale is the value of a utilization at its
+ * limit: 1 or 100.
+ */
 
 import type { IndexRange } from '#common/statistics/level-test';
 import { median, quantileOfSorted } from '#common/statistics/quantile';
@@ -27,11 +31,14 @@ export function findSaturation(
   const max = sorted.at(-1) ?? 0;
   if (max <= 0) return undefined;
   const full = signal.role === 'resource' ? fullScaleOf(signal.series, max) : undefined;
+  // If a tenth of the values are over 105% of full scale, that is not a real limit.
   const isFull =
     full !== undefined && max >= NEARLY_FULL * full && quantileOfSorted(sorted, 0.9) <= 1.05 * full;
   const limit = isFull ? NEARLY_FULL * full : max * (1 - 1e-9);
   const { from, to } = densestInterval(values, limit, 2);
   const length = to - from;
+  // The stretch must cover a tenth of the series or 20 points, and at least 3 points (4 if the limit is
+  // unknown).
   if (length < Math.max(isFull ? 3 : 4, Math.min(20, values.length / 10))) return undefined;
 
   const earlier = baseline ?? values.subarray(0, from);
@@ -45,7 +52,9 @@ export function findSaturation(
   if (isFull && before > limit) return { from, to, before, during, isNew: false };
   if (others.length > (isFull ? 1 : 0)) return undefined;
   if (isFull) return { from, to, before, during, isNew: true };
-  // Without a known limit, a jump to a constant may be a new setting.
+  // Without a known limit, a jump to a constant may be a new setting. So the series must have varied before
+  // and risen by over 20%. Unless it is a resource, it must also have been halfway up just before it went
+  // flat.
   const isApproached = (values[from - 1] ?? before) > (before + during) / 2;
   const isCapped =
     during > 1.2 * before && keepsMoving(earlier) && (signal.role === 'resource' || isApproached);

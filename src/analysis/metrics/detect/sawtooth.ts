@@ -1,4 +1,8 @@
-/** Recognizes a series that climbs and falls back at once, again and again. */
+/**
+ * Recognizes a sawtooth: a series that climbs and then falls back at once, again and again, as a heap does. A
+ * tooth is the stretch between two falls, and the height is the distance from the usual trough to the usual
+ * peak. A spread is a robust estimate of the standard deviation.
+ */
 
 import { median } from '#common/statistics/quantile';
 import { blockMedians, robustSpread, stepSpread } from '#common/statistics/robust';
@@ -17,12 +21,15 @@ export interface Sawtooth {
   readonly period: number;
 }
 
-/** A fall takes at least this share of the largest one. */
+/** A drop counts as a fall if it exceeds this share of the largest drop. */
 const FALL = 0.4;
 /** The share of the teeth that must be steady climbs. */
 const CLIMBS = 0.7;
 
-/** Whether values climb or sink throughout, away from the level `before`, as opposed to jumping and staying. */
+/**
+ * Whether values move steadily away from the level `before`, as opposed to jumping and staying. From each
+ * quarter to the next they must cover over 4% of the whole change, and together over half of it.
+ */
 export function isGradual(values: Float64Array, before: number): boolean {
   if (values.length < 4) return false;
   const levels = blockMedians(values, 4);
@@ -31,10 +38,11 @@ export function isGradual(values: Float64Array, before: number): boolean {
   return shares.every((share) => share > 0.04) && shares.reduce((sum, share) => sum + share) > 0.5;
 }
 
-/** Undefined also if the series does more than that, such as moving to another level. */
+/** Undefined if the series is no sawtooth, or also does something else, such as moving to another level. */
 export function findSawtooth({ times, values }: Points): Sawtooth | undefined {
   const at = (i: number): number => values[i] ?? 0;
   const largest = values.reduce((most, value, i) => Math.max(most, (values[i - 1] ?? value) - value), 0);
+  // The largest drop must stand out from the ordinary changes between points.
   if (largest <= 2.5 * stepSpread(values)) return undefined;
   const falls: number[] = [];
   // A fall that spans two points is one fall.
@@ -42,6 +50,7 @@ export function findSawtooth({ times, values }: Points): Sawtooth | undefined {
   const [first = 0, last = 0] = [falls[0], falls.at(-1)];
   const [peak, trough] = [median(falls.map((i) => at(i - 1))), median(falls.map(at))];
   const height = peak - trough;
+  // A climb gains over a third of the height, and no single jump makes half of the height.
   const isClimb = (part: Float64Array): boolean =>
     isGradual(part, part[0] ?? 0) &&
     (part.at(-1) ?? 0) - (part[0] ?? 0) > height / 3 &&
@@ -54,6 +63,8 @@ export function findSawtooth({ times, values }: Points): Sawtooth | undefined {
     to: values.length,
     period: usualInterval(Float64Array.from(falls, (i) => times[i] ?? 0)),
   };
+  // A leak takes five falls, each trough above the one two falls earlier, and a total rise of over half the
+  // height.
   const keepsRising = falls.slice(2).every((fall, i) => at(fall) > at(falls[i] ?? 0));
   if (falls.length >= 5 && keepsRising && at(last) - at(first) > height / 2)
     return { ...whole, kind: 'leaking', before: at(first), during: at(last) };
@@ -64,6 +75,8 @@ export function findSawtooth({ times, values }: Points): Sawtooth | undefined {
   const before = median(lead);
   const [early = 0, late = 0] = blockMedians(lead, 2);
   const spread = robustSpread(lead, before);
+  // The lead is what precedes the first tooth. It is flat if its drift and its noise are under a tenth of the
+  // height.
   const isFlat = Math.abs(late - early) < height / 10 && spread < height / 10;
   const isNew = isFlat && lead.length >= Math.max(4, length / 2);
   if (

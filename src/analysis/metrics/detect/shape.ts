@@ -1,3 +1,7 @@
+/**
+ * Reduces an anomaly (one change of a series) to about a dozen values, so that a text answer can show its
+ * shape without a chart.
+ */
 import { countBelow } from '#common/binary-search';
 import { blockMedians } from '#common/statistics/robust';
 import { pointsWithin, type TimeWindow } from '#telemetry/series/signal';
@@ -21,7 +25,7 @@ export function shapeOf(anomaly: Anomaly, time: TimeWindow): number[] {
   const after = period < Infinity ? [] : reduce(values.subarray(to, to + span), room);
   const lead = reduce(values.subarray(Math.max(0, from - span), from), room);
   const course = reduce(values.subarray(from, to), VALUES - lead.length - after.length);
-  // A median would hide the extreme.
+  // The medians of blocks would hide a spike's extreme, so it is put back.
   if (change === 'spike' && !anomaly.affected)
     course[course.indexOf((during > before ? Math.max : Math.min)(...course))] = during;
   return [...lead, ...course, ...after].map((value) => Number(value.toPrecision(3)));

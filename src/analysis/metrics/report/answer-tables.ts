@@ -1,4 +1,7 @@
-/** The parts of an answer that its report shows. */
+/**
+ * Turns the answer of `analyze_metrics` into the tables and the description of the input that its written
+ * report shows.
+ */
 
 import { counted } from '#common/plural';
 import type { MetricsAnswer } from '../answer-schema.ts';

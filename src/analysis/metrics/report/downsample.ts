@@ -1,7 +1,11 @@
+/**
+ * Reduces a long series to the points that a chart can show, without losing spikes or gaps. Thinning is the
+ * earlier sampling of a long series while it is read, which keeps the extremes of the dropped points.
+ */
 import type { AxisRange, Trace } from '#reports/metrics-charts';
 import { type Points, pointsWithin, usualInterval } from '#telemetry/series/signal';
 
-/** About one for every two pixels of a chart. */
+/** The number of equal parts of the time axis: about one for every two pixels of a chart. */
 const BUCKETS = 500;
 /** The line breaks at a pause of more than this many usual intervals and this share of the range. */
 const BREAK = { intervals: 3.5, share: 0.01 };

@@ -1,4 +1,9 @@
-/** Chooses what a report plots, and reduces it to the data of charts and a few sentences. */
+/**
+ * Chooses what the report of `analyze_metrics` plots, and reduces it to the data of charts and their
+ * captions. A signal is a series as analyzed, with counters as rates, and a subject is a signal with its
+ * baseline. An anomaly is a change over time, an outlier is a node that differs from its peers, and a check
+ * is a threshold rule applied to one series.
+ */
 
 import { counted } from '#common/plural';
 import { quantileOfSorted, sortedCopy } from '#common/statistics/quantile';

@@ -11,7 +11,7 @@ import type { MetricsAnswer } from '../answer-schema.ts';
 import { type AnswerTable, describeInput, tablesOf } from './answer-tables.ts';
 import { type Evidence, type Figure, type Figures, scalingFigures, seriesFigures } from './figures.ts';
 
-/** What is open at first. The rest is folded. */
+/** How many figures, and rows of a table, are visible at first. The rest are collapsed. */
 const OPEN = { figures: 6, rows: 20 };
 
 /** Writes a report to a path from `checkOutputPath`, as HTML or Markdown by its ending. */
@@ -71,6 +71,7 @@ function figureBlocks(chart: string, { shown, total }: Figures<unknown>): Block[
 
 function tableBlocks({ columns, rows }: AnswerTable): Block[] {
   const head = columns.map((name) => name.replaceAll('_', ' '));
+  // A table that is only a little too long is shown whole.
   const open = rows.length > 1.5 * OPEN.rows ? OPEN.rows : rows.length;
   return [
     { head, table: rows.slice(0, open) },

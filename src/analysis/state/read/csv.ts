@@ -1,4 +1,8 @@
-/** CSV and its variants, as spreadsheets and database clients save them. */
+/**
+ * Reads a snapshot of state that is a table: CSV and its variants, as spreadsheets and database clients save
+ * them. An aligned table has padded cells, as psql and mysql print them. A rule is a line of dashes in such a
+ * table, and a title is a line above the header.
+ */
 
 import { counted } from '#common/plural';
 import { isSecretField, isSecretName } from '#common/safety/mask-secrets';
@@ -103,7 +107,8 @@ function isTitle(cells: readonly string[], { width, isAligned }: Splitting): boo
 function isData(cells: readonly string[]): boolean {
   const texts = cells.map((cell) => cell.trim());
   if (/^(?:id|key|name)$/i.test(texts[0] ?? '')) return false;
-  // Without its name, a column of secrets would be shown.
+  // A row that names a column of secrets stays a header, since without that name the secrets would not be
+  // masked.
   if (!DATA_CELL.test(texts[0] ?? '') && texts.slice(1).some(isSecretName)) return false;
   return texts.some(
     (text, i) =>
@@ -113,9 +118,9 @@ function isData(cells: readonly string[]): boolean {
 }
 
 /**
- * Which of the tables that are compared begin with a header. A row is none if it holds values, or if it is a later row
- * of any table; the other tables of that width then have none either. A row on its own is a header only if
- * other snapshots show that this table is empty.
+ * Whether each table begins with a header. A first row is not a header if it looks like data, or occurs as a
+ * later row of any table. The other tables of that width then have no header either. A table's only row is a
+ * header only if other snapshots suggest that the table is empty.
  */
 export function findHeaders(tables: readonly TablePreview[], hasOtherFormats: boolean): boolean[] {
   const textOf = (cells: readonly string[] = []): string => cells.join('\n');
@@ -138,7 +143,7 @@ export function findHeaders(tables: readonly TablePreview[], hasOtherFormats: bo
  */
 export function parseCsv(original: string, hasHeader: boolean): Value {
   if (RECORD_HEADING.test(original)) return parseVertical(original);
-  // A file that was converted to CRLF has it inside its cells too.
+  // A file that was converted to CRLF has CRLF inside its quoted cells too.
   const text =
     original.includes('"') && original[original.indexOf('\n') - 1] === '\r'
       ? original.replaceAll('\r\n', '\n')

@@ -1,4 +1,7 @@
-/** Detects the format of a snapshot and parses it. */
+/**
+ * Detects the format of each snapshot (a file with one node's state) and parses it. `pairs` is key=value
+ * text, and `reply` is the output of redis-cli or etcdctl. A file's head is the start of its text.
+ */
 import { liftHeader } from '../shape.ts';
 import type { Value } from '../value.ts';
 import { findHeaders, parseCsv, previewTable, RECORD_HEADING } from './csv.ts';
@@ -65,7 +68,8 @@ export function detectDialects(files: readonly { name: string; head: string }[])
     !head.includes('\n') &&
     (parseQuotedItems(head) ?? parseQuotedItems(head.slice(0, head.lastIndexOf('","') + 1))) !== undefined;
   if (filled.length > 0 && filled.every(isQuotedLine)) return files.map(() => ({ format: 'reply' }));
-  // Beside two snapshots in a known format, plain text is a note. A list of keys such as `user:1` only looks like one.
+  // Beside two snapshots in a known format, a file of plain text is taken for a note. A list of keys such as
+  // `user:1` only looks like key=value text, and does not count as a known format.
   const known = files.filter(
     ({ head }, i) =>
       formats[i] !== undefined && formats[i] !== 'reply' && (formats[i] !== 'pairs' || /[= ]/.test(head)),

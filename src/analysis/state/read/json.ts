@@ -1,4 +1,7 @@
-/** JSON and JSON lines, with exact numbers and the position of a syntax error. */
+/**
+ * Parses snapshots of state in JSON and JSON lines. Long numbers keep all their digits, so that different
+ * values never compare as equal, and a syntax error is reported with its position.
+ */
 
 import { randomUUID } from 'node:crypto';
 import { JsonReader } from '#formats/json/reader';
@@ -9,7 +12,10 @@ import { throwSyntaxError } from './json-syntax.ts';
 
 /** `JSON.parse` would round long numbers, so they pass through it as strings that start with this. */
 const NUMBER_MARK = `${randomUUID().slice(0, 13)}:`;
-/** Spelled out, because V8 skips ahead in the text only for patterns without a counted repetition. */
+/**
+ * Matches 16 digits, from which a float may round. The repetition is spelled out, because V8 skips ahead in
+ * the text only for patterns without a counted repetition.
+ */
 const MANY_DIGITS = new RegExp('[\\d.]'.repeat(16));
 const LONG_NUMBER =
   /(?<![\w."+-])-?(?=[\d.]{16})(?:0|[1-9]\d{0,999})(?:\.\d{1,1000})?(?:[eE][+-]?\d{1,3})?(?![\w."])/g;

@@ -1,4 +1,7 @@
-/** `key=value` text: properties, env and INI files, and the output of commands such as Redis's INFO. */
+/**
+ * Parses snapshots of state that are `key=value` text: properties, env and INI files, and the output of
+ * commands such as Redis's INFO.
+ */
 import { isDigit } from '#common/chars';
 import { OrderedMembers } from '../members.ts';
 import { OWN_VALUE } from '../path.ts';
@@ -122,7 +125,10 @@ class NestedNames {
   }
 }
 
-/** The last dot that separates two names, or -1. One between digits is part of an address or a number. */
+/**
+ * The last dot (character 46) that separates two names, or -1. A dot between digits is part of an address or
+ * a number.
+ */
 function lastNameDot(key: string): number {
   for (let at = key.length - 2; at > 0; at--)
     if (key.charCodeAt(at) === 46 && !(isDigit(key.charCodeAt(at - 1)) && isDigit(key.charCodeAt(at + 1))))

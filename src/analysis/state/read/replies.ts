@@ -1,4 +1,7 @@
-/** What redis-cli and etcdctl print: numbered items, one line of quoted items, or one item a line. */
+/**
+ * Parses snapshots of state that were saved from the output of redis-cli or etcdctl: numbered items, one line
+ * of quoted items, or one item a line.
+ */
 
 import { isUtf8 } from 'node:buffer';
 import { textAt } from '#common/safety/secrets/redaction';

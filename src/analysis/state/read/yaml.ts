@@ -1,4 +1,7 @@
-/** YAML 1.2 through js-yaml, with exact numbers, tolerance of unknown tags and a limit on aliases. */
+/**
+ * Parses snapshots of state in YAML 1.2 with js-yaml. Numbers keep their digits, unknown tags are tolerated,
+ * and aliases may expand only up to a limit.
+ */
 
 import {
   CORE_SCHEMA,
