@@ -1,4 +1,7 @@
-/** Decides what each file under some paths is: a log, state, spans or metrics. */
+/**
+ * Decides what each file under some paths is: a log, state, spans or metrics. State is a listing of cluster objects,
+ * such as the output of `kubectl get`. An export is a file of spans or metrics, as opposed to a log.
+ */
 
 import { resolve } from 'node:path';
 import type { RunContext } from '#common/run-context';
@@ -15,9 +18,10 @@ import { classifyExport, holdsLogs } from './spans/readers/export-kind.ts';
 import { loadSystem, queriedFiles } from './system/objects/load-system.ts';
 import type { Inputs, TableRequest } from './table/inputs.ts';
 
-/** Reads files of spans, and returns those in which it met nothing but exports. They need no search for log records. */
+/** Reads files of spans, and returns the files that held nothing but exports. These need no search for log records. */
 export type ExportReader = (files: readonly LogFile[], hasLogsBeside: boolean) => Promise<Set<LogFile>>;
 
+/** Only this many files named `.log` are tested for metrics, unless the caller names them. */
 const MAX_EXAMINED_LOGS = 100;
 /** Exports of the OpenAI Agents SDK and of Langfuse, whose text a query can search like a transcript. */
 const AGENT_EXPORT = /"(?:span_data|parentObservationId|observations)"/;

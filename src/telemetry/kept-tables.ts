@@ -1,4 +1,7 @@
-/** The latest tables of a process, so that further calls on the same files need not read them again. */
+/**
+ * Caches the most recently used tables of log records, so that further calls on the same files need not read them
+ * again.
+ */
 
 import { LRUCache } from 'lru-cache';
 import { MIB } from '#common/quantity';
@@ -22,7 +25,7 @@ export class KeptTables<Kept extends { readonly bytes: number }> {
     const result = entry.idle
       .then(() => run(entry.kept))
       .finally(() => {
-        // The table has grown, and the cache measures only what is added.
+        // The table may have grown, and the cache measures an entry only when it is added.
         this.#byKey.delete(key);
         this.#byKey.set(key, entry);
       });

@@ -1,4 +1,10 @@
-/** What the records of a table say about traces: trace ids, messages, calls on the wire and vector clocks. */
+/**
+ * Collects what log records say about traces: trace ids, sends and receives, calls on the wire and vector clocks. A
+ * call on the wire is one that a recording proxy logged. Traces that have no exported spans get spans built from these
+ * records.
+ *
+ * The table (table.ts) has a row for each log record. A span is one timed operation in a trace.
+ */
 
 import { asString } from '#common/json';
 import { counted } from '#common/plural';
@@ -26,7 +32,7 @@ const MAX_MESSAGE_CHARS = 120;
 export type LoggedOptions = ExecutionFormat & { readonly analyze_flow?: boolean | undefined };
 
 /**
- * Adds to `spans` those that the records imply, and the warnings.
+ * Adds to `spans` the spans that the records imply, and the warnings.
  * @returns also the names of the logs with vector clocks, which are read as text
  * @throws UserError if the parser is invalid or matches nothing
  */

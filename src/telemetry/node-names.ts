@@ -1,4 +1,7 @@
-/** Gives the instances that export spans and series the names that they have in the logs. */
+/**
+ * Gives the instances that export spans and metric series the names that they have in the logs, so that one process has
+ * one name in all three. In a series, `node` is the instance and `group` is its service.
+ */
 
 import { distinct, memoize, soleItem } from '#common/collections';
 import type { Series } from './series/series.ts';

@@ -1,4 +1,9 @@
-/** The one input of all tools: the table, the spans and the series of some paths, and the map that all of them give. */
+/**
+ * Loads the input that all tools share, from some paths: the table of log records, the spans of traces, and the series
+ * of metrics. All three add to the map.
+ *
+ * The map (`SystemMap`) lists the components of the system, their addresses and the calls between them.
+ */
 
 import { distinct, memoize } from '#common/collections';
 import { once } from '#common/once';
@@ -20,20 +25,20 @@ import { type TableContext, withTable } from './with-table.ts';
 
 /** An input whose series have not been read. */
 export interface Traced {
-  /** Its map belongs to this call, so that a table which is kept stays as it was. */
+  /** The table. Its map belongs to this call, so that a table which is cached stays as it was. */
   readonly loaded: LoadedTable;
   readonly spans: LoadedSpans;
   readonly timezone: string | undefined;
 }
 
-/** Nothing changes its map. */
+/** A whole input. Its map is complete, and nothing changes it. */
 export interface Telemetry extends Traced {
   /** One for each run that has files of metrics. An error says why they gave no series. */
   readonly metrics: readonly (Metrics | UserError)[];
 }
 
 export interface SpanOptions extends Partial<Pick<SpanRequest, 'requestedId' | 'maxSpans'>> {
-  /** The input that was read last, of those that are compared with this one. */
+  /** Of the inputs that are compared with this one, the input that was read last. */
   readonly comparedWith?: Traced | undefined;
   /** Another run of the same system. It names the addresses of services that no longer report. */
   readonly baseline?: Traced | undefined;
@@ -48,7 +53,7 @@ export interface SeriesOptions extends Pick<ReadMetricsOptions, 'select' | 'keep
   readonly includesLogs?: boolean;
 }
 
-/** The most spans kept of an input. Beyond it, whole traces are sampled. */
+/** The most spans kept of an input. Beyond this number, whole traces are sampled. */
 const MAX_SPANS = 400_000;
 /** The share of the time that spans may take while logs are waiting. */
 const EXPORTS_SHARE = 0.6;
@@ -120,7 +125,7 @@ async function mapWith(
   options: SpanOptions & SeriesOptions,
 ): Promise<Traced> {
   await options.deriveSpans?.(kept, spans);
-  // What is derived from a table is remembered by its identity, so it stays the same if nothing will be added.
+  // Caches are keyed by the identity of the table object, so the same object is returned if nothing will be added.
   const hasSeries = options.includesLogs === true || filesWith('metrics', kept).length > 0;
   if (spans.store.added + spans.spanFiles.length === 0 && !hasSeries)
     return { loaded: kept, spans, timezone };
@@ -167,7 +172,7 @@ export async function addSeries(
   return { ...traced, metrics };
 }
 
-/** The files that hold a signal: its exports, and the logs in which the scan skipped it. */
+/** The files that hold spans or metrics: the exports, and the logs in which the table's scan skipped such data. */
 export function filesWith(signal: OtherKind, { inputs, table }: LoadedTable): LogFile[] {
   const others = new Set(inputs.others.map(({ path }) => path));
   return distinct(

@@ -1,4 +1,7 @@
-/** The table of a request: kept between calls, and read again when its files have changed. */
+/**
+ * Gives a tool call the table of log records (table/table.ts) for its request. The table is cached between calls, and
+ * read again when its files have changed.
+ */
 
 import { sumBy } from '#common/counting';
 import type { RunContext } from '#common/run-context';
@@ -12,7 +15,7 @@ import { compileNodeFrom } from './table/nodes/node-from.ts';
 import type { TableLimits } from './table/table.ts';
 
 export interface TableContext extends RunContext {
-  /** The tables of earlier calls. Without it, each call reads its files. */
+  /** The tables of earlier calls. Without this cache, each call reads its files. */
   tables?: KeptTables<TableLoad>;
   /** For tests: lower limits. */
   tableLimits?: TableLimits;
@@ -23,7 +26,9 @@ export class TableLoad {
   readonly spans = new KeptSpans();
   #versions: FileVersions | undefined;
   #inputs: Inputs | undefined;
-  /** By how the files that are no logs are read. Without such files, there is one. */
+  /**
+   * One reading for each way of treating the files that are not logs. Without such files, there is only one reading.
+   */
   readonly #readings = new Map<string, TableReading>();
 
   get bytes(): number {

@@ -1,3 +1,9 @@
+/**
+ * Reads vector clocks from the fields of structured log records, such as `{"node":"a","clock":{"a":2,"b":1}}`. A vector
+ * clock has a counter for each host, and shows which events happened before which. An execution is the events of one
+ * run of a system.
+ */
+
 import { asString, isObject, type JsonObject, parseJson } from '#common/json';
 import { counted, countedOf, plural } from '#common/plural';
 import { writerKey } from '#common/writer-keys';
@@ -11,7 +17,7 @@ const CLOCK_KEY =
   /^(?:(?:vector|vec|v|logical)?[_. -]?clock|vc|version[_. -]?vector|vector[_. -]?time(?:stamp)?)$/i;
 /** Fields that name the host of a record, most specific first. */
 const HOST_KEYS = ['host', 'node', 'pid', 'process'];
-/** Those that name no writer elsewhere, but do if their value is an entry of the clock. */
+/** Fields that do not usually name a writer, but do if their value is an entry of the clock. */
 const PROCESS_KEY = /process|pid|site|^(?:id|name|self)$/i;
 /** Fields that name the other end of a message. */
 const PEER_KEY =
@@ -62,6 +68,7 @@ export class JsonClocks {
   /** Ends the current file and returns the number of its records that were kept. */
   endFile(file: LogFile): number {
     const { start, records, attributed, key } = this.#file;
+    // The field counts as a vector clock if at least half of the file's records with it name their host in it.
     if (attributed * 2 >= records) this.#unreadable += records - (this.#events.length - start);
     else {
       this.#events.length = start;

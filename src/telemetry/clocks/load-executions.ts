@@ -1,3 +1,9 @@
+/**
+ * Reads the text logs that have vector clocks into executions. A vector clock has a counter for each host, and shows
+ * which events happened before which. An execution is the events of one run of a system. A parser is a regular
+ * expression for one event, as the ShiViz viewer uses.
+ */
+
 import { counted } from '#common/plural';
 import { UserError } from '#common/user-error';
 import { readText } from '#formats/files/read-bytes';
@@ -44,6 +50,7 @@ export async function loadExecutions(
     const headerParser = requested === undefined ? readParserHeader(head) : undefined;
     if (requested === undefined && headerParser === undefined && !looksLikeClockLog(head)) continue;
     const layout = await detectSpanLayout(file, signal);
+    // These layouts are exports of spans, which have their own reader.
     if (layout === 'nested' || layout === 'bare') continue;
     const text = await readLimited(file, loaded.warnings, signal);
     const parser =

@@ -1,3 +1,9 @@
+/**
+ * Parses a log with vector clocks by the user's regular expressions. A vector clock has a counter for each host, and
+ * shows which events happened before which. An execution is the events of one run of a system, and a log may have
+ * several.
+ */
+
 import type { RE2JS } from 're2js';
 import { errorMessage } from '#common/errors';
 import { UserError } from '#common/user-error';

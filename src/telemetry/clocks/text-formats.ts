@@ -1,3 +1,9 @@
+/**
+ * Recognizes and parses the text formats of logs with vector clocks: those of GoVector, ShiViz and TSViz, and the
+ * traces of TLC, the model checker of TLA+. A vector clock has a counter for each host, such as `{"a":2,"b":1}`. An
+ * execution is the events of one run of a system.
+ */
+
 import { type ClockEvent, type Execution, readClock } from './vector-clock.ts';
 
 /** A state of a TLC trace, and the two variables that the ShiViz module adds. */
@@ -14,7 +20,7 @@ export function looksLikeClockLog(head: string): boolean {
   const lines = splitLines(head).slice(0, 2000);
   // A TLC state has a line for each variable, so clocks may be a small share of the lines.
   if (lines.some((line) => TLC_STATE.test(line)) && lines.some((line) => TLC_CLOCK.test(line))) return true;
-  // The last line may be truncated.
+  // The last line of a long head may be truncated. A head of up to 20 lines is taken to be the whole file.
   if (lines.length > 20) lines.pop();
   const full = lines.filter((line) => line.trim() !== '');
   let clocks = 0;

@@ -1,3 +1,8 @@
+/**
+ * The types and basic operations of vector clocks. A vector clock has a counter for each host, and a host raises its
+ * own counter at each event. One event happened before another if none of its counters is higher.
+ */
+
 import { asNumber, isObject, parseJson } from '#common/json';
 
 export interface ClockEvent {
@@ -5,7 +10,7 @@ export interface ClockEvent {
   /** The clock after the event, without zero entries. */
   clock: Map<string, number>;
   text: string;
-  /** Its first line, 1-based. */
+  /** The event's first line, 1-based. */
   line: number;
   /** The clock of the host's preceding record, if that record is not an event of the execution. */
   previous?: Map<string, number>;
@@ -49,7 +54,10 @@ export function findDecrease(
   return undefined;
 }
 
-/** Fewer records with an unchanged counter are reported as duplicates instead. */
+/**
+ * A snapshot is a record whose host's own counter is unchanged. Snapshots are dropped only if there are at least this
+ * many and they make up this share of the records. Rarer ones are reported as duplicates instead.
+ */
 const MIN_SNAPSHOTS = 3;
 const MIN_SNAPSHOT_SHARE = 0.2;
 

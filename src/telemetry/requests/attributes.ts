@@ -8,8 +8,8 @@ import { maskPath, maskStatement } from './mask-targets.ts';
 
 /**
  * What an attribute is about. `version` and `instance`: the release and the process that did the work. `platform`:
- * anything else about that process. `outcome`: how the request ended, which cannot be why it did. `size`: how much its answer
- * held. `related`: another part of the same trace.
+ * anything else about that process. `request`: what was asked. `outcome`: how the request ended, which is an effect and
+ * never a cause. `size`: how much the answer held. `related`: another part of the same trace.
  */
 export type AttributeRole = 'version' | 'instance' | 'request' | 'platform' | 'outcome' | 'size' | 'related';
 
@@ -20,7 +20,10 @@ export interface Attribute {
 }
 
 const MAX_NAMES = 4_000;
-/** Further values of a name are ids. Further numbers are rounded instead. */
+/**
+ * Beyond this many values of one name, new texts are dropped as ids, numbers are rounded to two digits, and targets are
+ * masked. Those coarser values may fill as many entries again.
+ */
 const MAX_VALUES = 5_000;
 const MAX_CHARS = 300;
 
@@ -58,8 +61,9 @@ export class AttributeTable {
   }
 
   /**
-   * Undefined for a trace id, for what is not a short scalar, and beyond the limits.
-   * @param isResource it describes the process, not the request
+   * The one object for a name and a value. Undefined for a trace id, for a value that is not a short scalar, and beyond
+   * the limits.
+   * @param isResource whether the attribute describes the process, not the request
    */
   intern(name: string, given: unknown, isResource = false): Attribute | undefined {
     if (given === undefined || given === '' || typeof given === 'object') return undefined;
@@ -90,7 +94,7 @@ export class AttributeTable {
   }
 }
 
-/** Whether an attribute says how a request ended, which cannot be why it did. */
+/** Whether an attribute says how a request ended. Such an attribute is an effect, and never a cause. */
 export function isOutcome({ role }: Pick<Attribute, 'role'>): boolean {
   return role === 'outcome' || role === 'size';
 }

@@ -1,4 +1,7 @@
-/** Masks the values in what a call addresses: a path, a statement or a command. */
+/**
+ * Masks the values in what a call addresses: a path, a statement or a command. Calls that differ only in their ids and
+ * literals then count as one operation.
+ */
 
 const MAX_STATEMENT_CHARS = 160;
 

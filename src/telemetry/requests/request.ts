@@ -1,3 +1,8 @@
+/**
+ * The common model of a request, which is built from spans or from log lines such as those of an access log. The
+ * analyses of failures and latency work on this model, whatever the input format.
+ */
+
 import type { Period } from '#common/interval';
 import type { Attribute } from './attributes.ts';
 
@@ -11,22 +16,22 @@ export interface Operation {
 export interface Request {
   readonly operation: Operation;
   readonly timeMs: number;
-  /** NaN if unknown. `ownMs` is the part that it did not wait for other requests of its trace. */
+  /** NaN if unknown. `ownMs` is the part in which the request did not wait for other requests of its trace. */
   readonly durationMs: number;
   readonly ownMs: number;
   /** Of a span: the time that no child covers, as its tree shows it. `ownMs` also allows for skew and lost parents. */
   readonly selfMs?: number;
-  /** `rejected`: it was answered with a client error. */
+  /** `rejected`: the request was answered with a client error. */
   readonly outcome: 'ok' | 'rejected' | 'failed';
-  /** Why it was not `ok`. Undefined if it only passed on the failure of a request below it. */
+  /** Why the request was not `ok`. Undefined if it only passed on the failure of a request below it. */
   readonly error: string | undefined;
   /** What a failed span says of its error, wherever that arose. */
   readonly message?: string | undefined;
-  /** A span above it went on after its failure, and then failed for another reason. */
+  /** Whether a span above this one went on after this failure, and then failed for another reason. */
   readonly isSurvived?: boolean;
   /** The HTTP or gRPC status of its answer, or 0. */
   readonly status: number;
-  /** It waited for a connection from a pool, which is no call. */
+  /** Whether this is a wait for a connection from a pool, and not a call. */
   readonly isPoolWait?: boolean;
   /** Set for a consumer: the time since its message was sent, or NaN. */
   readonly queueMs?: number | undefined;
@@ -42,9 +47,12 @@ export interface Request {
   readonly trace: Trace;
   readonly file: string;
   readonly line: number;
-  /** Set if it is from a random sample: how many requests it stands for. */
+  /** Set if the request is from a random sample: how many requests it stands for. */
   readonly weight?: number;
-  /** Set if it is an example from a reduced capture: the requests like it, itself included. See `weights.ts`. */
+  /**
+   * Set if the request is from a reduced capture, which keeps only examples of similar requests: the number and the
+   * period of the requests like this one, itself included. See `weights.ts`.
+   */
   readonly standsFor?: (Period & { readonly count: number; readonly kind: string }) | undefined;
 }
 
@@ -55,7 +63,7 @@ export interface Trace {
   readonly writtenId?: string | undefined;
   /** Parents come before their children. */
   readonly requests: readonly Request[];
-  /** It is from a healthy run, which only shows what is normal. */
+  /** Whether the trace is from a healthy run, which only shows what is normal. */
   readonly isBaseline: boolean;
 }
 
@@ -69,7 +77,10 @@ export function isServed({ parent, operation }: Request): boolean {
   return parent?.operation.service !== operation.service;
 }
 
-/** The calls that a service made for a request, and its steps that have no parts. */
+/**
+ * The calls that a service made while serving a request, and its inner spans that have no children. Consumers are left
+ * out.
+ */
 export function stepsIn(visit: Request): Request[] {
   const steps: Request[] = [];
   const inner = [visit];

@@ -1,4 +1,4 @@
-/** The status of a gRPC or Connect call, from an attribute of a span or a label of a metric. */
+/** Reads the status of a gRPC or Connect call, from an attribute of a span or a label of a metric. */
 
 /** The names of gRPC's codes, by number, in lower case and without underscores. */
 const NAMES = [

@@ -1,4 +1,8 @@
-/** For whom: the attribute values that separate the bad requests of a period from the good ones. */
+/**
+ * Finds whom a problem affects: the attribute values that separate the bad requests of a period from the good ones,
+ * such as `version=2.1`, and within that `region=eu`. Each such condition is a selector. An item is a request, and the
+ * caller says which items are bad, for example failed or slow.
+ */
 
 import { maxBy } from '#common/collections';
 import { sumBy } from '#common/counting';
@@ -23,13 +27,13 @@ export interface Selector {
   readonly range?: { readonly from: number; readonly to: number } | undefined;
   /** How many values the attribute has. */
   readonly among: number;
-  /** The items that have these values and those of the selectors before it, and all others. */
+  /** `inside`: the items that match this selector and all earlier ones. `outside`: all other items. */
   readonly inside: Share;
   readonly outside: Share;
 }
 
 export interface Split<Item> {
-  /** Each narrows the one before it. Empty if no attribute separates the bad items. */
+  /** Each selector narrows the one before it. Empty if no attribute separates the bad items. */
   readonly selectors: readonly Selector[];
   /** Whether an item, of any time, is within all selectors. */
   selects(item: Item): boolean;
@@ -44,9 +48,12 @@ export interface SplitInput<Item> {
   readonly items: readonly Item[];
   /** Good items of other times. A value that they have is not merely how a failure is recorded. */
   readonly usual: readonly Item[] | undefined;
-  /** A value in which the problem is known to be. It is the first selector if usual bad items hide every other. */
+  /**
+   * A value that is known to have the problem. It becomes the first selector if the search finds none, as when bad
+   * items are common anyway.
+   */
   readonly segment?: Attribute | undefined;
-  /** How many items one stands for. Shares use it; significance rests on the items themselves. */
+  /** How many items a sampled item stands for. Shares use this weight; significance uses the unweighted items. */
   readonly weigh?: (item: Item, selectors: readonly string[]) => number;
   isBad(item: Item): boolean;
   attributesOf(item: Item): AttributeView;
@@ -71,22 +78,26 @@ type Choice = Omit<Selector, 'inside' | 'outside'> &
     readonly score: number;
   };
 
+/** The most selectors, and the most single values in one selector. */
 const MAX_DEPTH = 3;
 const MAX_VALUES = 12;
-/** More items make a difference no clearer. */
+/** The most bad items, and the most good items, that are searched. More would make a difference no clearer. */
 const MAX_SAMPLED = 1_500;
-/** "Only where" needs this share of the bad items. */
+/** A selector must cover at least this share of the bad items. */
 const MIN_COVERED = 0.5;
 /** A value with this share of the bad items is named, however few good ones were sampled. */
 const MAJOR_VALUE_SHARE = 0.1;
-/** Attributes whose scores are this close select the same items. */
+/** Attributes whose fit is at least this share of the best one's count as equally good. */
 const NEARLY_EQUAL = 0.9;
 /** A value is an effect of the failure if at most this share of the items that have it are good. */
 const MAX_GOOD_SHARE = 0.05;
 /** Among equals, what a release or an operator changes comes before what merely coincides with it. */
 const PREFERENCE: readonly AttributeRole[] = ['version', 'instance', 'request', 'related', 'platform'];
 
-/** Finds the attribute that separates best, then another within it. Each passes a test that allows for the search. */
+/**
+ * Finds the attribute that separates best, then another among the items that the first selects. Each must pass a
+ * significance test that is corrected for the number of attributes and values tried.
+ */
 export function splitByAttributes<Item>({
   items,
   usual,
@@ -186,7 +197,10 @@ function without(whole: Share, part: Share): Share {
   return { bad: whole.bad - part.bad, all: Math.max(whole.all - part.all, whole.bad - part.bad) };
 }
 
-/** At most `limit` items, spread over all. The golden ratio keeps the choice from falling in step with a rotation. */
+/**
+ * A sample of about `limit` items, spread over all. Stepping by the golden ratio avoids any regular pattern in the
+ * items, such as replicas that take turns.
+ */
 export function evenSample<Item>(items: readonly Item[], limit: number): readonly Item[] {
   const share = limit / items.length;
   return share >= 1 ? items : items.filter((_, i) => (i * 0.618_033_988_75) % 1 < share);
@@ -242,7 +256,7 @@ function choiceOf(
   const isAmount =
     among > MAX_VALUES && !isIdName(name) && tallies.every(({ value }) => Number.isFinite(Number(value)));
   const rising = isAmount ? tallies.toSorted((a, b) => Number(a.value) - Number(b.value)) : [];
-  // A value with a single item has no share to speak of.
+  // The added 1 lowers the share of rare values, so that a value with a single bad item does not come first.
   const worstFirst = tallies
     .toSorted((a, b) => b.bad / (b.all + 1) - a.bad / (a.all + 1))
     .slice(0, MAX_VALUES);
@@ -254,7 +268,8 @@ function choiceOf(
     for (const [i, tally] of order.entries()) {
       bad += tally.bad;
       all += tally.all;
-      // The logarithm of the number of ways to choose as many values, or a limit.
+      // The penalty for the search is the logarithm of the number of possible choices: of this many values among all,
+      // or of a limit and its direction.
       cost = order === worstFirst ? cost + Math.log((among - i) / (i + 1)) : Math.log(2 * among);
       if (all === whole.all || bad / all <= shareOf(whole)) continue;
       const fit = logLikelihoodRatio(bad, all, whole.bad - bad, whole.all - all);

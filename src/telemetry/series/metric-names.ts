@@ -1,9 +1,16 @@
-/** What the name and unit of a metric say about it. Only generic words of monitoring count, no product's names. */
+/**
+ * What the name and unit of a metric say about it. Only generic words of monitoring count, no product's names. The role
+ * of a metric is what it measures, such as errors or latency. A series is one metric of one owner, which is a service
+ * or an instance.
+ */
 
 import { GRPC_REJECTIONS, GRPC_SERVER_ERRORS, grpcCodeOf } from '../requests/rpc-status.ts';
 import type { Series } from './series.ts';
 
-/** The signals of the RED and USE methods. `success` is better when higher. */
+/**
+ * The signals of the RED (rate, errors, duration) and USE (utilization, saturation, errors) methods. `success` is
+ * better when higher.
+ */
 export type Role = 'resource' | 'errors' | 'success' | 'latency' | 'traffic' | 'other';
 
 const anyWord = (words: string): RegExp => new RegExp(` (?:${words.replaceAll(' ', '|')})s? `);
@@ -35,12 +42,15 @@ const ROLES: readonly (readonly [Role, RegExp])[] = [
   ],
 ];
 
+/** Words of a current level, which can fall, as opposed to a running total. */
 const LEVEL = anyWord(
   'heap mem memory rss size length depth open active current pending inflight queue backlog pool thread goroutine listener used usage free capacity limit rate ratio percent pct per rps avg mean max lag history',
 );
+/** Words of things that are counted, either in total or per interval. */
 const EVENTS = anyWord(
   'request error failure timeout retries restart sent received processed completed served handled packet hit misses',
 );
+/** Words of a position that only advances. */
 const POSITION = anyWord('counter cumulative uptime timestamp index offset revision sequence seq lsn');
 const ACCUMULATED_UNIT =
   / (?:seconds|ms|milliseconds|duration|latency) (?:total|sum|count|bucket) $| bytes (?:sum|count|bucket) $/;
@@ -81,7 +91,7 @@ function grpcCodeAmong(labels: Series['labels']): number | undefined {
   return Object.entries(labels).flatMap(([name, value]) => grpcCodeOf(name, value) ?? [])[0];
 }
 
-/** By the conventions, and as the Java SDK named them before. */
+/** The names of an SDK's own metrics, in OpenTelemetry's conventions and in older Java SDKs. */
 const SDK_METRIC = /^(?:otel[._]sdk|otlp[._]exporter)[._]|^processed(?:Spans|Logs)/;
 
 /** Whether a series is what an OpenTelemetry SDK counts about itself, which says nothing about the service. */
@@ -110,7 +120,10 @@ export function resourceOf(metric: string): Resource {
   return RESOURCES.find(([, pattern]) => pattern.test(words))?.[0] ?? 'other';
 }
 
-/** The share of the requests that a percentile is about, against that of a median or a mean. */
+/**
+ * The share of the requests that lie above a series' percentile, relative to the half that lies above a median: 0.02
+ * for p99, and 1 for a median or a mean.
+ */
 export function tailOf({ metric, labels }: Series): number {
   const percent = / p(9\d)\d? /.exec(wordsOf(metric))?.[1];
   const quantile = percent === undefined ? Number(labels.quantile) : Number(percent) / 100;
@@ -156,7 +169,7 @@ export function counterHintOf(metric: string): 'likely' | 'possible' | undefined
 }
 
 const SINCE = anyWord('uptime time since elapsed second tick');
-/** These keep the pace of the clock just when something is stuck. */
+/** Words of metrics that rise with the clock only when something is stuck, so that their rise must not be ignored. */
 const STUCK = anyWord('lag delay behind oldest age wait latency success');
 
 /** Whether a name may be that of the time since a start or another ordinary event. */

@@ -1,10 +1,15 @@
+/**
+ * The types of metric data. A series is the values of one quantity over time, and a state is a column of text beside
+ * such values, like `Running` or `down`.
+ */
+
 /** One measured quantity of one owner. */
 export interface Series {
   /** Unique among the series of a call, and shown in answers: `cart:latency_ms`, `up{job="api"}`. */
   readonly id: string;
   /** The quantity without its owner or labels. Equal for the same quantity on different nodes. */
   readonly metric: string;
-  /** The instance that it belongs to: a pod, host or node, or else the service. */
+  /** The instance that the series belongs to: a pod, host or node, or else the service. */
   readonly node: string | undefined;
   /** The service or job of the node. */
   readonly group: string | undefined;
@@ -16,7 +21,7 @@ export interface Series {
   readonly unit: string | undefined;
   /** Relative to the root. */
   readonly file: string;
-  /** Set if several files hold its points. */
+  /** Set if several files hold the series' points. */
   readonly parts?: readonly Part[] | undefined;
   /**
    * Ascending and distinct. Epoch milliseconds, or milliseconds since the start if `clock` is `elapsed`, or row numbers
@@ -39,7 +44,7 @@ export interface Series {
   readonly resets?: readonly Reset[] | undefined;
 }
 
-/** A file with some of the points of a series, and the time of its first. */
+/** A file with some of the points of a series, and the time of the first of those points. */
 export interface Part {
   readonly file: string;
   start: number;
@@ -52,7 +57,7 @@ export interface Reset {
   readonly after: number;
 }
 
-/** What thinning would otherwise lose. */
+/** The extremes that would be lost when a series is thinned, that is, when points are dropped to bound memory. */
 export interface Thinned {
   /** For each kept point, the extremes from it up to the next kept one. */
   readonly min: Float64Array;
@@ -70,7 +75,7 @@ export interface State {
   readonly clock: Series['clock'];
   /** `report`: each value is a cell with the text of an error. `lasting`: its only value is a word of failure. */
   readonly kind?: 'report' | 'lasting';
-  /** For a lasting one: the value on each node where it is sound. */
+  /** For a `lasting` state: the value on each node where the state is healthy. */
   readonly peers?: readonly string[];
   /** In time order. Without a `kind` there are at least two, and each differs from the one before. */
   readonly values: readonly StateValue[];

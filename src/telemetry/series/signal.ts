@@ -1,3 +1,10 @@
+/**
+ * Prepares metric series for analysis. A counter is a running total, which says little until it becomes a rate. Many
+ * files do not declare their counters, so these are recognized by name and values. A reset is a counter's fall when its
+ * process restarts. A delta counts the events since the previous point. A thinned series has had points dropped to
+ * bound memory.
+ */
+
 import { countBelow } from '#common/binary-search';
 import { sumBy } from '#common/counting';
 import { median } from '#common/statistics/quantile';
@@ -47,7 +54,10 @@ export function toSignal(series: Series, infersCounters = true): MetricSignal {
   return { ...common, ...ratesOf(recorded, series), isRate: true, quantum: perInterval };
 }
 
-/** A total that stands still, as on an idle port, is known for a counter only by the other series of its metric. */
+/**
+ * Converts all series. A total that never moves, as on an idle port, is taken for a counter if another series of the
+ * same metric is one.
+ */
 export function toSignals(
   all: readonly Series[],
   infersCounters: (series: Series) => boolean = () => true,
@@ -74,7 +84,7 @@ function finitePoints({ times, values, thinned }: Series): Points {
   };
 }
 
-/** A count per interval may rise this often in a row during an incident. */
+/** A count per interval may rise this often in a row during an incident, so an ambiguous name needs this many rises. */
 const MAX_CHANCE_RISES = 12;
 
 /** Whether the name suits a counter and the values only rise, except for rare falls to less than half. */
@@ -86,6 +96,7 @@ function isEvidentCounter(metric: string, values: Float64Array): boolean {
   )
     return false;
   const { rises, falls } = movesOf(values);
+  // Three rises confirm a name such as `requests_total`. Resets are rare: at most one for every four rises.
   return rises >= (hint === 'likely' ? 3 : MAX_CHANCE_RISES) && rises >= 4 * falls;
 }
 
@@ -140,7 +151,7 @@ export function ratesOf({ times, values }: Points, series: Series): Points & { r
   return { times: rates.times.subarray(0, count), values: rates.values.subarray(0, count), resets };
 }
 
-/** The median time between points. NaN for fewer than two. */
+/** The median time between points, from at most 200 evenly spaced intervals. NaN for fewer than two points. */
 export function usualInterval(times: Float64Array): number {
   const count = Math.max(0, Math.min(times.length - 1, 200));
   const steps = new Float64Array(count);

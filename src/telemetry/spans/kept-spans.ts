@@ -1,4 +1,4 @@
-/** The spans of some files, kept with their table for later calls. */
+/** Caches the spans of some files beside their table of log records, so that later calls need not read them again. */
 
 import type { AttributeTable } from '../requests/attributes.ts';
 import type { LoadedSpans } from './loaded.ts';
@@ -7,15 +7,18 @@ import type { LoadedSpans } from './loaded.ts';
 export interface SpanRequest {
   /** The normalized id of a trace that is kept in full. */
   readonly requestedId: string | undefined;
-  /** Beyond it, whole traces are sampled. */
+  /** Beyond this many spans, whole traces are sampled. */
   readonly maxSpans: number;
-  /** Those of the input that it is compared with. Equal attributes of both must be the same object. */
+  /** The attributes of the input that this one is compared with. Equal attributes of both must be the same object. */
   readonly shared: AttributeTable | undefined;
 }
 
-/** A span or an attribute takes about half of this. The rest allows for the heap being dearer than a table's arrays. */
+/**
+ * The size counted for a span or an attribute. Each takes about half of this, and the rest allows for objects on the
+ * heap costing more than a table's typed arrays.
+ */
 const ITEM_BYTES = 1_024;
-/** More would take the room in which the next call reads other files. */
+/** The most spans and attributes kept. More would take the memory that the next call needs to read other files. */
 const MAX_ITEMS = 500_000;
 
 export class KeptSpans {
@@ -31,11 +34,14 @@ export class KeptSpans {
     return kept && kept.shared === request.shared ? copyOf(kept.spans, request) : undefined;
   }
 
-  /** Keeps a copy of what the files gave, unless that is incomplete or large. The size of conversations is unknown. */
+  /**
+   * Keeps a copy of the spans, unless they are incomplete or too many. Spans built from agents' transcripts are never
+   * kept, because their size is unknown.
+   */
   keep(spans: LoadedSpans, request: SpanRequest): void {
     const { store, unread, assembled } = spans;
     const items = store.rows + store.requestedSpans().length + (store.attributes?.size ?? 0);
-    // What was read for one trace serves no other, so it does not replace spans that do.
+    // Spans that were read for one requested trace serve no other request, so they do not replace spans that are kept.
     if (request.requestedId !== undefined && this.#kept !== undefined) return;
     const copy = unread.length + assembled.length === 0 && items <= MAX_ITEMS && copyOf(spans, request);
     if (copy) this.#kept = { spans: copy, shared: request.shared, items };

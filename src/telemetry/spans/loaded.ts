@@ -1,4 +1,4 @@
-/** What the analyses of traces take from the input. */
+/** The types of what the analyses of traces take from the input: the spans, and what log records say about traces. */
 
 import type { LogFile } from '#formats/logs/event';
 import type { Execution } from '../clocks/vector-clock.ts';
@@ -28,14 +28,14 @@ export interface LoadedSpans {
 
 /** What the log records of an input say about its traces. */
 export interface LoggedTraces {
-  /** Those with trace ids. */
+  /** The log records that have trace ids. */
   readonly records: TraceRecord[];
-  /** How many more there are than the limit. */
+  /** How many further such records were beyond the limit. */
   droppedRecords: number;
   readonly wire: WireSpans;
   /** The sends and receives, if flows were asked for. */
   readonly messages: LogMessages | undefined;
-  /** Those of logs with vector clocks. */
+  /** The runs found in logs with vector clocks. */
   readonly executions: Execution[];
 }
 
@@ -43,6 +43,8 @@ export interface LoadedTraces extends LoadedSpans, LoggedTraces {
   readonly root: string;
   readonly files: readonly LogFile[];
   readonly map: SystemMap;
-  /** By the form of a record. A line has the same template in the inputs that are compared. */
+  /**
+   * The message template of each form (table/table.ts). A line has the same template in all inputs that are compared.
+   */
   readonly templates: readonly string[];
 }

@@ -1,3 +1,9 @@
+/**
+ * Adds what spans show about a system to its map. The peer of a span is the service or address that it calls.
+ *
+ * The map (`SystemMap`) lists the components of the system, their addresses and the calls between them.
+ */
+
 import type { SystemMap } from '../system/map.ts';
 import { type Span, UNKNOWN_SERVICE } from './span.ts';
 import type { SpanStore } from './span-store.ts';

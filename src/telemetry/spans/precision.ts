@@ -38,8 +38,8 @@ export function isAfter(later: Timed, earlier: Timed): boolean {
 const STRAY_OVERLAPS = 0.2;
 
 /**
- * How some calls under one span ran. They are `parallel` only if no true times that round to the recorded ones put them
- * one after another. Undefined if the times are too coarse to tell, as for ten calls of 0.05 ms in one millisecond.
+ * Whether some calls under one span ran one after another. They are `parallel` only if rounding cannot explain their
+ * overlaps. Undefined if the times are too coarse to tell, as for ten calls of 0.05 ms in one millisecond.
  */
 export function orderOf(calls: readonly Timed[], parent?: Timed): 'sequential' | 'parallel' | undefined {
   const spans = calls
@@ -54,6 +54,8 @@ export function orderOf(calls: readonly Timed[], parent?: Timed): 'sequential' |
     (unit, { durationUs }) => (durationUs === 0 ? unit : Math.min(unit, roundingOf(durationUs))),
     unitUs,
   );
+  // `freeUs` is the earliest time at which the previous call can have ended. Each 1 allows for a microsecond of
+  // rounding.
   let [overlaps, freeUs, totalUs, endUs] = [0, -Infinity, 0, -Infinity];
   for (const { startUs, durationUs } of spans) {
     const leastUs = Math.max(0, durationUs - excessUs - 1);
@@ -65,7 +67,8 @@ export function orderOf(calls: readonly Timed[], parent?: Timed): 'sequential' |
   }
   if (overlaps > STRAY_OVERLAPS * (spans.length - 1)) return 'parallel';
   if (last.startUs - first.startUs > unitUs + 1) return 'sequential';
-  // A parent of 50 ms has no room for ten calls of 40 ms in a row, whenever they began.
+  // A parent of 50 ms has no room for ten calls of 40 ms in a row, whenever they began. The calls must total more than
+  // twice the parent, which leaves a margin.
   const { startUs = Number.NaN, durationUs = Number.NaN } = parent?.span ?? {};
   const isInside = endUs <= startUs + durationUs;
   return isInside && totalUs > 2 * (durationUs + excessUs) ? 'parallel' : undefined;

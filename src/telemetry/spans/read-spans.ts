@@ -1,4 +1,7 @@
-/** Reads the spans of an input, each file once. A file that cannot be used is a warning. */
+/**
+ * Reads the spans of an input, each file once. A file that cannot be used is a warning. A layout is the way in which a
+ * file holds its spans (readers/span-layout.ts). Conversations are the transcripts of AI agents and MCP logs.
+ */
 
 import { increment, sumBy } from '#common/counting';
 import { counted } from '#common/plural';
@@ -28,7 +31,7 @@ export class SpanReader {
   }
 
   /**
-   * Reads those of some files that it has not been given before.
+   * Reads the files that this reader has not been given before.
    * @returns the files in which it met nothing but exports, as far as the time allowed
    */
   async read(given: readonly LogFile[], context: RunContext): Promise<Set<LogFile>> {
@@ -44,7 +47,7 @@ export class SpanReader {
         doneBytes = Math.min(totalBytes, doneBytes + bytes);
         onProgress?.(doneBytes, totalBytes);
       },
-      // It latches, so that `isStopped` is true exactly if a reader was told to stop.
+      // Once true, this stays true, so that `isStopped` says exactly whether a reader was told to stop.
       shouldStop: (): boolean => {
         isStopped ||= performance.now() > deadlineMs;
         return isStopped;

@@ -1,3 +1,9 @@
+/**
+ * Holds the spans of an input in memory, grouped by trace. The requested trace is the one that the caller asked for by
+ * id. A normalized id is one in the spelling of `normalizeId`. The peer of a span is the service or address that it
+ * calls.
+ */
+
 import { memoize, memoizeWeakly } from '#common/collections';
 import { hashText } from '#common/hash';
 import { membersOf, objectsIn } from '#common/json';
@@ -67,8 +73,8 @@ export class SpanStore implements SpanSink {
   }
 
   /**
-   * The store that the same spans would give with other arguments. Nothing that is done with it changes this one.
-   * Undefined if this one has dropped something that it would hold.
+   * A copy, as if the same spans had been stored with other arguments. Changes to the copy do not affect this store.
+   * Undefined if this store has dropped something that the copy would hold.
    */
   copyFor(requestedId: string | undefined, maxSpans: number): SpanStore | undefined {
     const isWhole = this.sampling === 1 && this.added <= maxSpans;
@@ -97,6 +103,7 @@ export class SpanStore implements SpanSink {
     this.hasSteps ||= span.step !== undefined;
     const id = normalizeId(span.traceId);
     if (id !== this.#requestedId) {
+      // The limit keeps `sampling` within the 32-bit operations of `isSampled`.
       while (this.rows >= this.#maxSpans && this.sampling < 2 ** 30) this.#halve();
       if (this.sampling > 1 && !isSampled(id, this.sampling)) return;
       this.#keep(span, id);
@@ -125,7 +132,10 @@ export class SpanStore implements SpanSink {
     span.message = message;
   }
 
-  /** So many messages differ mostly in their ids. Further ones have `*` for each word with a digit. */
+  /**
+   * Once there are `MAX_MESSAGES` messages, they mostly differ in ids, so further ones get `*` for each word with a
+   * digit. At twice that number, new messages are not kept.
+   */
   #internMessage(message: string): string {
     const { size } = this.#messages;
     if (size < MAX_MESSAGES || this.#messages.has(message)) return intern(this.#messages, message);

@@ -1,3 +1,8 @@
+/**
+ * The model of a span that all formats are read into, with the normalization of ids and the merging of Zipkin's partial
+ * records. A span is one timed operation in a trace, which is the work done for one request across services.
+ */
+
 import type { JsonObject } from '#common/json';
 import type { Stratum } from '#formats/captures/stratum';
 import type { Request } from '../requests/request.ts';
@@ -13,7 +18,7 @@ export interface Span {
   traceId: string;
   spanId: string;
   parentId: string | undefined;
-  /** Whether the parent did not wait for it (a FOLLOWS_FROM reference). */
+  /** Whether the parent did not wait for this span (a FOLLOWS_FROM reference). */
   follows: boolean;
   /** The ids of linked spans other than the parent. Those of other traces have the form `trace:span`. */
   links: string[] | undefined;
@@ -31,7 +36,7 @@ export interface Span {
   message: string | undefined;
   /** Machine, pod or instance. */
   host: string | undefined;
-  /** The service or address that it calls, by its own attributes. For a server span, its own address. */
+  /** The service or address that the span calls, by its own attributes. For a server span, its own address. */
   peer: string | undefined;
   /** Whether Zipkin's client and server share the id of this span. */
   shared: boolean;
@@ -39,12 +44,13 @@ export interface Span {
   isPartial: boolean;
   /** Whether it was built from log lines. */
   fromLog: boolean;
-  /** Set if it comes from a store that keeps attributes. */
+  /** Set if the span comes from a store that keeps attributes. */
   details?: SpanDetails | undefined;
-  /** Set if it is part of a run of agents. */
+  /** Set if the span is part of a run of AI agents. */
   step?: AgentStep | undefined;
 }
 
+/** What a span means in a run of AI agents, such as a model call or a tool call. */
 export interface AgentStep {
   role: 'agent' | 'model' | 'tool' | 'handoff' | 'other';
   /** Set if the span itself names its agent. */
@@ -53,7 +59,7 @@ export interface AgentStep {
   name: string;
   /** A hash of a tool's input and result, if both are recorded. */
   digest: string | undefined;
-  /** A hash of its input alone. */
+  /** A hash of the tool's input alone. */
   inputDigest: string | undefined;
   /** For a call without a result: whether one may still come. */
   state: 'pending' | 'unanswered' | undefined;
@@ -73,7 +79,7 @@ export interface AgentStep {
 }
 
 export type SpanDetails = Pick<Request, 'file' | 'line' | 'attributes' | 'resource'> & {
-  /** Set in a reduced capture. */
+  /** Set in a reduced capture, which keeps only examples of similar spans: the group that this span stands for. */
   stratum: Stratum | undefined;
 };
 
@@ -170,6 +176,7 @@ export function mergePartialSpans(given: readonly Span[]): readonly Span[] {
   return merged.filter((span) => span !== undefined);
 }
 
+/** Ranks records for merging. Being complete outweighs having a kind, which outweighs having a service. */
 function specificity({ isPartial, kind, service }: Span): number {
   return (isPartial ? 0 : 4) + (kind === 'internal' ? 0 : 2) + (service === UNKNOWN_SERVICE ? 0 : 1);
 }
@@ -224,7 +231,7 @@ export interface TraceRecord {
   operation: string | undefined;
   error: boolean;
   message: string;
-  /** Its form in the table. */
+  /** The id of the record's form: the records that differ only in their variable parts (table/table.ts). */
   form: number;
   file: string;
   line: number;

@@ -1,3 +1,8 @@
+/**
+ * Arranges the spans of one trace as a tree, repairs their ids and times where needed, and answers basic questions
+ * about a span's place in that tree.
+ */
+
 import { counted, plural } from '#common/plural';
 import { MILLISECOND_US, precisionUs, roundingOf, SECOND_US } from './precision.ts';
 import { mergePartialSpans, normalizeId, type Span } from './span.ts';
@@ -17,7 +22,7 @@ export interface SpanNode {
    */
   startUs: number;
   endUs: number;
-  /** Whether its parent is named but missing. */
+  /** Whether the span names a parent that is not in the trace. */
   isOrphan: boolean;
 }
 
@@ -80,7 +85,7 @@ export function buildTree(spans: readonly Span[]): TraceTree {
 /** A copy is looked for among this many different spans of one id. */
 const MAX_NAMESAKES = 8;
 
-/** A node for each distinct span, and the node that is the parent of those that name an id. */
+/** A node for each distinct span, and by span id the node that children with that parent id go under. */
 function createNodes(
   spans: readonly Span[],
   warnings: string[],
@@ -161,7 +166,7 @@ function isServerHalf(server: Span, client: Span): boolean {
 
 /** Breaks each cycle of parents at its earliest span. */
 function breakCycles(nodes: readonly SpanNode[], warnings: string[]): void {
-  /** The node from which each was first reached. */
+  /** For each node, the node at which the walk that first reached it began. */
   const reachedFrom = new Map<SpanNode, SpanNode>();
   for (const start of nodes) {
     let node: SpanNode | undefined = start;

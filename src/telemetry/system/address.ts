@@ -1,3 +1,8 @@
+/**
+ * Finds and normalizes the IPv4 and IPv6 addresses in log text, so that a line can be linked to the node that it
+ * mentions. A node is a process, pod or machine.
+ */
+
 import { isIP, isIPv6, SocketAddress } from 'node:net';
 import { allMatches } from '#common/text-search';
 

@@ -51,7 +51,7 @@ export class SystemMap {
     const { key, host } = parse(address);
     if (key === 'localhost') return;
     const owner = this.#owners.get(key);
-    // A service and its instance are no rivals.
+    // An address may belong to both a service and its instance without being ambiguous.
     if (owner && this.serviceOf(owner) === this.serviceOf(name)) return;
     this.#owners.set(key, owner === undefined ? name : null);
     if (key === host && isAddress(host)) link(this.#addresses, name, host);
@@ -97,7 +97,7 @@ export class SystemMap {
     return distinct(instances.flatMap((member) => this.get(member)?.host ?? []));
   }
 
-  /** The share of the instances with a known host that run on one. */
+  /** Among the instances whose host is known, the share that runs on the given host. */
   shareOn(host: string): number {
     const placed = [...this.#components.values()].filter((component) => component.host !== undefined);
     return placed.filter((component) => component.host === host).length / placed.length;

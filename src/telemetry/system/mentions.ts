@@ -1,3 +1,8 @@
+/**
+ * Finds the hosts that a log line mentions, and rules out words that only look like the name of a node, such as
+ * `client` or `the orders`. A node is a process, pod or machine of the system.
+ */
+
 import { loadCatalog } from '#catalog/patterns/load-catalog';
 import { parseRegexEntry } from '#catalog/patterns/regex-entry';
 import { allMatches } from '#common/text-search';

@@ -1,3 +1,8 @@
+/**
+ * Rules for the names of pods, hosts and services, which find what the replicas of a service have in common. A workload
+ * is the Deployment or other object that a pod belongs to.
+ */
+
 import { addressInHostName } from './address.ts';
 
 /**
@@ -47,6 +52,8 @@ export function withoutRandomWords(text: string): string {
   return text.replace(/\w{5,}/g, (word) => {
     const parts = word.match(WORD_PART)?.length ?? 0;
     const isMixed = /[a-z]/.test(word) && /.[A-Z]/.test(word);
+    // Real words have longer parts: `getUserName` averages 3.7 characters, and `xdPbQc` 2. A word without mixed case
+    // needs five parts, so that `sha256` and `x86v2` stay.
     const isChopped = parts >= (isMixed ? 3 : 5) && word.length <= 2.25 * parts;
     return isChopped || (isMixed && !/[aeiouy]/i.test(word)) ? '0' : word;
   });

@@ -1,4 +1,10 @@
-/** The records of a small input, as a reader of its files would see them. */
+/**
+ * The records of a small input, as a reader of its files would see them. Answers use these functions to show such an
+ * input whole.
+ *
+ * The table (table.ts) has a row for each log record. A record is one log entry with its further lines, such as a stack
+ * trace.
+ */
 
 import { sumBy } from '#common/counting';
 import type { LogEvent } from '#formats/logs/event';
@@ -20,8 +26,8 @@ export function inWrittenOrder(table: Table, rows: Iterable<number>): number[] {
 }
 
 /**
- * By row, all lines of each record, masked. The first keeps its thread or logger if its writer has several. Undefined if
- * the different records are longer than `maxChars` together.
+ * By row, all lines of each record, masked. A record's first line keeps the name of its thread or logger if the writer
+ * has several. Undefined if the distinct records are longer than `maxChars` together.
  */
 export function wholeTexts(
   table: Table,

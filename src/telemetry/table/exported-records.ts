@@ -1,4 +1,9 @@
-/** Finds the records of log files that an OpenTelemetry SDK also exported, so that they count once. */
+/**
+ * Finds the records of log files that an OpenTelemetry SDK also exported, so that they count once. The exports are
+ * files in OTLP, the OpenTelemetry format.
+ *
+ * The table (table.ts) has a row for each log record. A stream is the records of one file that name the same writer.
+ */
 
 import { partitionPoint } from '#common/binary-search';
 import { soleItem } from '#common/collections';
@@ -12,17 +17,21 @@ import { RecordReader } from './record-reader.ts';
 import type { Table, TableFile } from './table.ts';
 
 const OTLP_START = /^\s{0,16}\{\s{0,16}"resource_?(logs|spans|metrics)"/i;
-/** The most records that are held on either side. */
+/** The most exported records, and the most records of other logs, that are held in memory. */
 const MAX_RECORDS = 300_000;
 /** A file is left alone if none of this many records in the time of the exports has an exported message. */
 const PROBED_RECORDS = 2_000;
+/** The share of the remaining time budget that the comparison may take. */
 const BUDGET_SHARE = 0.2;
 const MAX_MESSAGE_CHARS = 200;
-/** Copies usually have the same time. They are paired first, so that a replica's similar record takes no one's place. */
+/**
+ * Copies usually have the same time. Records this close are paired first, so that a replica's similar record does not
+ * take the place of the true copy.
+ */
 const SAME_MS = 2;
-/** A logger and its bridge may each read the clock. */
+/** The usual tolerance. A logger and its bridge to OpenTelemetry may each read the clock. */
 const NEAR_MS = 50;
-/** For a time in whole seconds, or one that a collector added. */
+/** The tolerance for a time in whole seconds, or for a time that a collector added. */
 const COARSE_MS = 1_000;
 /** The time that Docker and a recording put before a line. */
 const COLLECTED = /^\S{19}\.\d{9}Z /;

@@ -1,6 +1,9 @@
 /**
- * The failures that a record states after its start. Output without a header joins whatever was logged before it, so the
- * first line of a record need not tell what the others say.
+ * Finds the failures that a log record states after its start. Output without a header is joined to the record logged
+ * before it, so the first line of a record need not tell what its further lines say.
+ *
+ * A known problem is a phrase that the catalog of failure patterns marks as bad. A quote is the text that an answer
+ * shows for a record. The shape of a line is a hash of its text without the variable words.
  */
 
 import { loadCatalog } from '#catalog/patterns/load-catalog';
@@ -15,13 +18,13 @@ import { errorLine, isCauseLine, isTraceFiller, parseStackTrace } from '#formats
 import { shapeOf } from '#formats/logs/templates/shape';
 
 export interface FailureLine {
-  /** Its distance from the first line of the record. It is 0 for a later part of a long message. */
+  /** The line's distance from the first line of the record. It is 0 for a later part of a long message. */
   readonly offset: number;
   /** Not masked, unless it is an excerpt. */
   readonly text: string;
-  /** The level that it states itself. A part of a message, and a mere detail of it, have that of their record. */
+  /** The level that the line itself states. A part of a message, or an indented detail line, has its record's level. */
   readonly level: Level | undefined;
-  /** The class of the exception that it names. */
+  /** The class of the exception that the line names. */
   readonly exception: string | undefined;
   readonly isKnownProblem: boolean;
 }
@@ -31,11 +34,12 @@ const WINDOW = { chars: 120, step: 60 };
 const EXCERPT_CHARS = 300;
 /** A quote shows about this much of a message. */
 const START_CHARS = 580;
+/** A line's level is looked for among this many of its first words. */
 const LEVEL_WORDS = 3;
 const MAX_SHAPES = 50_000;
 const EXCEPTION_CLASS = /\b[A-Z][A-Za-z\d]{1,80}(?:Exception|Error)(?=: |$)/;
 
-/** The further lines of a record that are worded as a failure or state a known problem. Frames are none. */
+/** The further lines of a record that are worded as a failure or state a known problem. Stack frames are left out. */
 export function failureLinesOf(event: LogEvent): FailureLine[] {
   const { rest = [] } = event.own ?? event;
   let problems: SignalMatch[] | undefined;
@@ -52,8 +56,8 @@ export function failureLinesOf(event: LogEvent): FailureLine[] {
 }
 
 /**
- * The worst failure in a record that neither its start nor its stack trace tells. In a record that is a complaint
- * anyway, the wording alone is not enough, since its further lines usually explain it.
+ * The worst failure in a record that neither its start nor its stack trace tells. In a record that is already a warning
+ * or an error, wording alone is not enough, since the further lines usually just explain the first.
  */
 export function innerFailureOf(
   event: LogEvent,
@@ -103,7 +107,7 @@ function describe(
   return { offset, text, level, exception, isKnownProblem };
 }
 
-/** A text, or the part of it around its failure if no quote would reach that. */
+/** The whole text, or an excerpt around its failure if the failure comes too late for a quote to show it. */
 function withoutQuietStart(text: string): string {
   if (text.length <= START_CHARS || statesFailure(text.slice(0, START_CHARS))) return text;
   // An excerpt may lack the name that shows a value to be secret.
@@ -121,7 +125,7 @@ export function reportsFailure(text: string): boolean {
   return isWordedAsFailure(text) && (text.length > START_CHARS || isWordedAsFailure(reportedWording(text)));
 }
 
-/** The lines that are not the first to have one of some texts, such as the exception and the cause of their record. */
+/** `lines` without the first line that contains each of `texts`, such as the exception and the cause of the record. */
 export function linesBeyond(
   lines: readonly FailureLine[],
   texts: readonly (string | undefined)[],

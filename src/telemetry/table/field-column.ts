@@ -1,4 +1,10 @@
-/** Reads one field of many rows. Most values come from the table, and the text of a row is parsed only for a new one. */
+/**
+ * Reads one field, such as `status`, of many rows without parsing each row. A plan says which slots of a form determine
+ * the field, so a row is parsed only if those slots hold a new combination of values.
+ *
+ * The table (table.ts) has a row for each log record. A form is a group of records that differ only in their variable
+ * parts, called slots: `17` in `job 17 failed`. A stream is the records of one file that name the same writer.
+ */
 
 import type { FieldValue } from '#formats/logs/fields/record-values';
 import { parseTarget } from '#formats/logs/requests/served-request';
@@ -12,7 +18,7 @@ interface Plan {
   /** Rows with the same id and the same values at `positions` have the same value. */
   id: number;
   positions: readonly number[];
-  /** Whether that holds only within a stream, because the value may be a name of the writer. */
+  /** Whether rows must also be in the same stream, because the value may be a name of the writer. */
   isByStream: boolean;
   /** Set if the value is the number at the only position, with a sign, a unit or a factor. */
   fromNumber?: ((value: number) => FieldValue) | undefined;
@@ -22,17 +28,21 @@ interface Plan {
 const MEMBER = -1;
 /** Finding a plan takes a parse for each slot, which pays only for a form with more rows than this. */
 const ROWS_BEFORE_PLAN = 8;
+/** A form that looks like a request is taken to lack the field only after this many of its rows have lacked it. */
 const ROWS_BEFORE_MISSING = 64;
 /** The plan of the forms that lack the field. */
 const MISSING: Plan = { id: -2, positions: [], isByStream: false };
 const MAX_KNOWN_VALUES = 500_000;
-/** Whether a record has a trace id depends on the digits of a value, and a name with a digit may be a variable word. */
+/**
+ * Fields that get no plan. Whether a record has a trace id depends on the digits of a value. The others are an element
+ * or the length of a list, which is a single slot.
+ */
 const UNPLANNED = /^(?:trace|span)_id$|(?:^|\.)(?:\d+|length)$/;
 
 export class FieldColumn {
   readonly name: string;
   readonly #access: TableAccess;
-  /** By form: its plan, false if its rows must be parsed, or the number that were so far. */
+  /** By form: its plan, false if its rows must be parsed, or the number of its rows that were parsed so far. */
   readonly #plans: (Plan | false | number | undefined)[];
   readonly #known = new HashMap<FieldValue | null>();
   readonly #hash = new Hash();
@@ -85,20 +95,21 @@ export class FieldColumn {
     if (typeof known !== 'number') return known;
     const form = this.#access.loaded.table.formOf(row);
     const found = this.#firstPlan(form, row, known);
-    // Whether such a number is masked depends on its row.
+    // Whether a number in a secret slot is masked depends on its row, so such rows are always parsed.
     const isSecret = (position: number): boolean => secretPositions(this.#access, row).includes(position);
     const plan = typeof found === 'object' && found.positions.some(isSecret) ? false : (found ?? known + 1);
     this.#plans[id] = plan;
     return typeof plan !== 'number' && plan;
   }
 
-  /** Undefined if it is too early to tell. */
+  /** The plan of a form, or false if its rows must be parsed. Undefined if too few rows have been parsed to tell. */
   #firstPlan(form: Form, row: number, parsedRows: number): Plan | false | undefined {
     const { name } = this;
     if (!form.isScanned) return false;
     const position = form.isPlainJson ? form.slots.findIndex(({ member }) => member === name) : -1;
     if (position >= 0 && parsedRows === 0) return this.#memberPlan(form, position, row);
     const isInSlot = form.slots.some(({ member }) => name.startsWith(`${member}.`));
+    // In a line of text, a name with a digit may itself be a slot.
     if (isInSlot || hasVariableKeys(form) || UNPLANNED.test(name) || (/\d/.test(name) && !form.isPlainJson))
       return false;
     if (this.#parse(row) === undefined && !isOfWriter(name)) {

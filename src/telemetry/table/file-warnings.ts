@@ -4,7 +4,7 @@ import type { WarningTopic } from '#formats/logs/event';
 import { groupWarnings } from '#formats/logs/group-warnings';
 
 export interface FileWarning {
-  /** It starts with the file's name. */
+  /** The sentence, which starts with the file's name. */
   readonly text: string;
   readonly topic?: WarningTopic | undefined;
 }

@@ -1,4 +1,8 @@
-/** The keys of a form, and the values that are part of the form and so have no slot. */
+/**
+ * Lists the keys in the lines of a form, with the values such as `null` that are fixed text and so have no slot.
+ *
+ * A form is a group of records that differ only in their variable parts, called slots: `17` in `job 17 failed`.
+ */
 
 import { quoteLine } from '#common/safety/quote-line';
 import { ownLine } from '#formats/logs/fields/record-values';

@@ -1,4 +1,10 @@
-/** The 64-bit keys by which forms, streams and repeats are looked up without building strings. */
+/**
+ * The 64-bit keys by which forms, streams and repeats are looked up without building strings. These lookups happen for
+ * every line of a log.
+ *
+ * A form is a group of records that differ only in their variable parts, called slots: `17` in `job 17 failed`. A
+ * stream is the records of one file that name the same writer.
+ */
 
 import { extendHash, GOLDEN_RATIO } from '#common/hash';
 
@@ -48,6 +54,7 @@ export class Hash {
   }
 }
 
+/** The integers in one cell of the map: the two halves of a key, and the position of its value. */
 const CELL = 3;
 const FIRST_CELLS = 64;
 
@@ -75,6 +82,7 @@ export class HashMap<Value> {
   /** Adds a key that is not in the map, and returns the value. */
   add({ low, high }: Hash, value: Value): Value {
     this.#put(low, high, this.#values.push(value));
+    // At most half of the cells are used, which keeps the searches short.
     if (this.#values.length * 2 > this.#mask) this.#grow();
     return value;
   }

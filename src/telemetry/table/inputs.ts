@@ -1,4 +1,9 @@
-/** What a table is made from. */
+/**
+ * The types of what a table of log records is made from: the caller's request, and the files that it led to.
+ *
+ * A file of state is a listing of cluster objects, such as the output of `kubectl get`. The map (`SystemMap`) lists the
+ * components of the system, their addresses and the calls between them.
+ */
 
 import type { LogFile } from '#formats/logs/event';
 import type { FindOptions, FoundFiles } from '#formats/logs/find-files';
@@ -18,7 +23,7 @@ export interface TableRequest extends Pick<FindOptions, 'purpose'> {
   nodeFrom?: string | undefined;
   /** Whether every line of a file of state is a record, and not only its events. */
   statesAsLines?: boolean;
-  /** Whether those of `others` that are in `files` get rows. */
+  /** Whether the files that are both in `others` (files of other data, such as spans) and in `files` get rows. */
   othersAsRecords?: boolean;
   /** Whether the paths may hold only files that are skipped. */
   mayBeEmpty?: boolean;

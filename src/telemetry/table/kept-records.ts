@@ -1,4 +1,12 @@
-/** What the scan keeps of the records that it had to parse, so that no later stage parses them or their batch again. */
+/**
+ * Keeps some of the records that the scan of the files had to parse, so that no later stage parses them again.
+ *
+ * A batch is one line or JSON document that holds many records, as in an OTLP export. A part is the place of one record
+ * in a batch, with the reader that can parse it alone.
+ *
+ * The table (table.ts) has a row for each log record. A form is a group of records that differ only in their variable
+ * parts, called slots: `17` in `job 17 failed`.
+ */
 
 import { sumBy } from '#common/counting';
 import { MIB } from '#common/quantity';
@@ -12,7 +20,10 @@ const MAX_READER_CHARS = 16 * MIB;
 /** The offset, the length and the reader of a part. */
 const PART_FIELDS = 3;
 
-/** About how much memory a parsed record takes: its object, its text, and the values that were read from that. */
+/**
+ * About how many bytes a parsed record takes: 400 for the object, 3 per character for its first line and the values
+ * read from that line, and 2 per character plus 40 for each further line.
+ */
 export function recordBytes({ raw, rest = [] }: LogEvent): number {
   return 400 + 3 * raw.length + sumBy(rest, (line) => 2 * line.length + 40);
 }
@@ -25,7 +36,7 @@ export class KeptRecords {
   readonly #readers: ElementReader[] = [];
   readonly #readerIds = new Map<string, number>();
 
-  /** About how much memory it takes. */
+  /** About how much memory the kept records take. */
   get bytes(): number {
     const { first, other, readers } = this.#spent;
     return first + other + 3 * readers + this.#parts.byteLength;

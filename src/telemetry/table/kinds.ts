@@ -1,4 +1,11 @@
-/** Groups the forms of a table into templates and kinds. The miner runs once for each form, not for each record. */
+/**
+ * Groups the forms of a table into templates and kinds. The miner runs once for each form, not for each record.
+ *
+ * A form is a group of records that differ only in their variable parts, called slots: `job 17 failed` and
+ * `job 18 failed`. A template joins forms that differ in further words: `login of <*> failed`. The miner
+ * (`TemplateMiner`) finds templates. A kind is the records with one template, level, HTTP failure status, exception and
+ * deepest cause.
+ */
 
 import { memoize, memoizeWeakly } from '#common/collections';
 import { increment } from '#common/counting';
@@ -18,7 +25,7 @@ import { mayTell, tellingWords } from './scan/telling-words.ts';
 import { sharedMessages } from './shared-messages.ts';
 import { type Form, hasWordSlots } from './table.ts';
 
-/** What a reader calls the same line. Its texts are masked, and have `<*>` for their variable parts. */
+/** The records that a person would call the same line. The texts are masked, and have `<*>` for variable parts. */
 export interface Kind {
   readonly template: string;
   readonly level: Level | undefined;
@@ -47,7 +54,8 @@ const HELD = / \(held [\d.]{1,20} ms\)$/;
 
 /**
  * Like `kindsOf`, for tables that are compared. Their templates are mined together, so that the same line has the same
- * kind in all. Neither a random id nor a problem that held a message on the wire makes it another.
+ * kind in all. Random ids do not affect the kind, nor does the `(held 12 ms)` that a recording adds to a delayed
+ * message.
  */
 export function commonKindsOf(tables: readonly LoadedTable[]): (readonly Kind[])[] {
   if (tables.length === 1) return tables.map(kindsOf);
@@ -88,7 +96,10 @@ function mineTemplates(forms: readonly Form[], counts: ArrayLike<number>): strin
   });
 }
 
-/** Whether a template masks a word that changes what a message reports. Among thousands of names, it would be lost. */
+/**
+ * Whether a template hides a word that changes what a message reports, such as `failed`. That word would be lost among
+ * the thousands of names that the same `<*>` stands for.
+ */
 function hidesReport(template: string, message: string): boolean {
   const fixed = new Set(plainWordsOf(template));
   const masked = plainWordsOf(message).filter((text) => !fixed.has(text) && mayTell(text, false));
@@ -100,7 +111,7 @@ function hidesReport(template: string, message: string): boolean {
   );
 }
 
-/** A message may hold a stack trace. The same error has another one for each caller. */
+/** Removes the stack frames from a message, because the same error has different frames for each caller. */
 function withoutFrames(message: string): string {
   if (!message.includes('\n')) return message;
   return message
@@ -142,7 +153,9 @@ function errorTemplate(line: string): string {
   return name + textOf(tokens, spaced);
 }
 
-/** The members of records without a message that have a few values, each of which recurs on average. */
+/**
+ * The JSON members of records without a message that have few values, each of which occurs twice or more on average.
+ */
 function fewValuedMembers(forms: readonly Form[], counts: ArrayLike<number>): Set<string> {
   const values = new Map<string, Set<string>>();
   const rows = new Map<string, number>();

@@ -10,12 +10,13 @@ const CLASSES = Uint8Array.from({ length: 128 }, (_, code) => {
   const character = String.fromCharCode(code);
   return /\d/.test(character) ? DIGIT : /[a-f]/.test(character) ? HEX_LETTER : 0;
 });
-/** The digits of a card number decide whether it is one. */
+/** The start of a possible card number. Its digits decide whether it is masked, so the shape of its line cannot. */
 const CARD_START = /(?<![\d.])[2-6]\d{3}[ -]?\d{4}[\d -]{5}/;
 
 /**
- * Masking takes many times as long as a search, and most lines have no secret. So it is skipped for a line that has the
- * shape of such a line: the same text, apart from numbers and hexadecimal ids of the same length.
+ * Masking takes many times as long as a search, and most lines have no secret. So masking is skipped for a line with
+ * the same shape as an earlier line without secrets. Lines have the same shape if they have the same text, apart from
+ * numbers and hexadecimal ids of the same length.
  */
 export class LineMasker {
   readonly #harmless = new HashMap<true>();

@@ -1,4 +1,7 @@
-/** Gives every physical line of a table's files a template. */
+/**
+ * Gives every physical line of a table's files a template. A template is a message with `<*>` for its variable words. A
+ * record is one log entry, which may have further lines such as a stack trace.
+ */
 
 import { sumBy } from '#common/counting';
 import { lineNumberAt } from '#formats/logs/event';
@@ -8,7 +11,7 @@ import type { LoadedTable } from './load-table.ts';
 import { RecordReader } from './record-reader.ts';
 
 const NONE = -1;
-/** In place of a template: the line is of a record that is counted in another file. */
+/** In place of a template's index: the line starts a record that is counted in another file. */
 export const COPY = -2;
 
 /**

@@ -1,4 +1,10 @@
-/** The table of some paths, with the names of its nodes and an account of what it covers. */
+/**
+ * Builds the table of log records (table.ts) for some files: scans them, names the nodes, drops duplicate records, and
+ * reports what could not be read. A reading that runs out of time continues in the next call.
+ *
+ * A node is the process, pod or machine that wrote a log. A stream is the records of one file that name the same
+ * writer.
+ */
 
 import { sumBy } from '#common/counting';
 import { counted } from '#common/plural';
@@ -26,7 +32,7 @@ export interface LoadedTable {
   isUnfinished: boolean;
   /** The names of the files that the time budget or the limit on rows left partly or wholly unread. */
   unread: string[];
-  /** What the table lacks, as clauses. Any makes a result partial. */
+  /** What the table lacks, as clauses. Any gap makes a result partial. */
   gaps: string[];
   /** What the reading of the files found. */
   warnings: string[];
@@ -39,7 +45,7 @@ export interface LoadedTable {
 const NAMES_SHOWN = 3;
 
 interface ReadingOptions extends ScanOptions, Pick<TableRequest, 'keepsCopies' | 'keepsEveryRecord'> {
-  /** That of `node_from`. */
+  /** The compiled `node_from` argument, whose first group names the node of a record. */
   regex: Awaited<ReturnType<typeof compileNodeFrom>> | undefined;
 }
 

@@ -1,4 +1,8 @@
-/** Names the variable words of a form, by the member or the words before each. */
+/**
+ * Names the slots of a form, by the JSON member, the key or the words before each, and finds their units.
+ *
+ * A form is a group of records that differ only in their variable parts, called slots: `17` in `job 17 failed`.
+ */
 
 import { parseQuantity, type Quantity } from '#common/quantity';
 import { roleOfField } from '#formats/logs/fields/names';
@@ -9,20 +13,20 @@ import { secretPositions } from './secret-slots.ts';
 import type { TableAccess } from './table-access.ts';
 
 export interface NamedSlot {
-  /** In the form's `slots`. */
+  /** The slot's index in the form's `slots`. */
   readonly position: number;
   /** `rows` for `rows=0`, and the words before a value that has no key: `rendered in`. Not masked. */
   readonly name: string;
   readonly isKeyed: boolean;
   readonly isNumber: boolean;
-  /** Whether it is in the message or the attributes, and not in the header. */
+  /** Whether the slot is in the message or the attributes, and not in the header. */
   readonly isInBody: boolean;
-  /** As the row has it. Not masked. */
+  /** The value as the row has it. Not masked. */
   readonly text: string;
   /** Converts the number to `unit`. */
   readonly factor: number;
   readonly unit: Quantity['unit'];
-  /** Set if it is a number in any spelling, or the first word of one: `12`, `2m9.5s`, `9,010 ms`. */
+  /** Set if the slot is a number in any spelling, or the first word of a number: `12`, `2m9.5s`, `9,010 ms`. */
   readonly measure: Measure | undefined;
 }
 
@@ -37,6 +41,7 @@ const WORDS = /(?:[A-Za-z][A-Za-z'_-]{0,30}[ /]){0,1}[A-Za-z][A-Za-z'_-]{0,30}(?
 /** The hyphen of `job-1` or `1-5` is no sign. */
 const MINUS = /[\s=:,(["]-$/;
 const HALF_CHARACTER = /\p{Surrogate}/gu;
+/** How much text is read before a slot for its name, after it for its unit, and from its start for a duration. */
 const NAME_BYTES = 64;
 const UNIT_BYTES = 14;
 const DURATION_BYTES = 64;
@@ -56,7 +61,7 @@ export function namedSlots(access: TableAccess, row: number, isSigned: boolean =
   const { values } = scanner;
   // The cut may leave half a character, which the bytes do not hold.
   const bodyStart = scanner.bytes.indexOf(body.slice(0, NAME_BYTES).replace(HALF_CHARACTER, ''));
-  // The number of a tapped connection only counts the connections before it.
+  // In a message that a recording proxy logged, `#12` only numbers the connection, so it is left out.
   const connectionStart = isWire(event) ? scanner.bytes.indexOf(' #', bodyStart) + 2 : -1;
   let measuredUntil = 0;
   return slots.flatMap(({ index, member, isNumber, word }, position): NamedSlot | [] => {

@@ -1,4 +1,10 @@
-/** What the other records of a kind have in place of the words of the one that is quoted. */
+/**
+ * Finds what varies among the records of a kind, so that an answer that quotes one record can say what the others have
+ * instead.
+ *
+ * A kind is the records with the same message template, level and error. A form is a group of records that differ only
+ * in their variable parts, called slots: `17` in `job 17 failed`.
+ */
 
 import { distinct, maxBy } from '#common/collections';
 import { quoteLine } from '#common/safety/quote-line';
@@ -8,14 +14,15 @@ import { quoteRecord } from './quote-record.ts';
 import { type Form, hasWordSlots, type Table } from './table.ts';
 import type { TableAccess } from './table-access.ts';
 
+/** The most forms of a kind that are compared. */
 const MAX_WORDINGS = 100;
-/** No more records are parsed to find a value that differs. */
+/** At most this many other records are parsed to find a value that differs. */
 const MAX_COMPARED = 6;
 const MAX_COMPARED_CHARS = 2_000;
 const MAX_VALUE_CHARS = 50;
 /** A word, a `key=value` or a `key="short text"`. */
 const TOKEN = /[^\s"]{1,60}="[^"]{0,60}"|[^\s",;]+/g;
-/** A hash, a time or a long number tells less than a short one: `4bf92f35`, `14:02:12`. */
+/** A hash, a time or a long number tells a reader less than a word or a short number: `4bf92f35`, `14:02:12`. */
 const ID_OR_TIME = /[\da-f]{8}|\d:\d\d:\d/i;
 
 /** For each other wording of a kind, the first word of its message that has no digit and that the quoted record lacks. */

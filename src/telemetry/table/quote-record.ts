@@ -1,6 +1,9 @@
 /**
  * The text of a record for an answer: masked, without its header, and whole if it is not too long. A quote is made of
  * the record's lines, in their order. Within a line, `…` stands wherever something between two pieces is missing.
+ *
+ * A record is one log entry with its further lines, such as a stack trace. Its header is the time, level and logger
+ * before the message. An inner failure is one that only a further line states (failure-lines.ts).
  */
 
 import { withoutSource } from '#catalog/tests/source-lines';
@@ -49,7 +52,7 @@ const MARKS = { cause: ' <- ', line: ' | ' } as const;
 interface Line {
   /** Masked. */
   readonly text: string;
-  /** Where it stands in the record. */
+  /** The line's distance from the first line of the record. */
   readonly offset: number;
   readonly mark: (typeof MARKS)[keyof typeof MARKS];
 }
@@ -67,8 +70,9 @@ interface Parts {
 }
 
 /**
- * `message <- exception <- deepest cause at Store.java:88`, or `message | further lines`. One that is too long loses its
- * frames, then the packages of its classes, then its fields, then the exception around its cause, and then its end.
+ * `message <- exception <- deepest cause at Store.java:88`, or `message | further lines`. A quote that is too long
+ * loses its frames, then the packages of its classes, then its fields, then the exception around its cause, and then
+ * its end.
  */
 export function quoteRecord(event: LogEvent, maxChars: number = MAX_RECORD_CHARS): string {
   const parts = partsOf(event);
@@ -93,7 +97,7 @@ function marginAsCaret(line: string): string {
   return line.startsWith(' ') && line.trimStart().startsWith('|') ? '^' : line;
 }
 
-/** All lines of a record that are not blank, frames too. The first loses its header only if it has the message. */
+/** All lines of a record that are not blank, frames too. The first line loses its header only if it has the message. */
 export function quoteWhole(event: LogEvent, maxChars: number, hasLabels: boolean): string {
   const first =
     messageLineOf(event) > 0
@@ -154,7 +158,7 @@ function join({ head, errors, source, inner }: Parts, details: readonly Line[] =
   return lines.reduce((quote, { text, mark }) => (quote === '' ? text : quote + mark + text), start);
 }
 
-/** Nothing if the message has an error, and only its class if the message has its text. */
+/** Leaves out an error that the message already contains, and keeps only its class if the message contains its text. */
 function unlessSaid(error: Line, message: string): Line[] {
   if (includesText(message, error.text)) return [];
   const [, name, text = ''] = /^(…?[\w.$]{1,200}): (.+)/.exec(error.text) ?? [];
@@ -199,7 +203,10 @@ function withoutTraceFields(body: string): string {
   return fields.at(-1)?.end === body.length ? shorter.slice(0, -1).trimEnd() : shorter;
 }
 
-/** The further lines that a quote shows if it has room. Those of a stack trace are the rest of its cause's message, and the causes in between. */
+/**
+ * The further lines that a quote shows if it has room. For a stack trace, these are the rest of the deepest cause's
+ * message, and the causes between the exception and that cause.
+ */
 function detailsOf(event: LogEvent, { inner, errors }: Parts): Line[] {
   const trace = parseStackTrace(event);
   if (trace === undefined || sourceOf(trace.frame) === '') {
@@ -268,7 +275,7 @@ function withoutWrapper(parts: Parts): Parts {
   return { ...parts, errors: parts.errors.slice(-1) };
 }
 
-/** Cuts the message so that the failure after it has room. The caller cuts the end of that. */
+/** Cuts the message so that the failure after it has room. The caller cuts the end of the failure. */
 function withoutEnds(parts: Parts, maxChars: number): Parts {
   const { head, inner } = parts;
   const errors = inner.length === 0 ? parts.errors : [];

@@ -1,4 +1,7 @@
-/** The text of a record without its header, which answers show apart. */
+/**
+ * Extracts the body of a log record: its text without the header. The header is the time, the level and labels such as
+ * the thread and the logger. Answers show the time and the level separately, so a quote need not repeat them.
+ */
 
 import { isMaskedByContext, maskRewritten } from '#common/safety/mask-secrets';
 import { MAX_QUOTE_CHARS, quoteLine } from '#common/safety/quote-line';
@@ -21,6 +24,7 @@ const ACCESS_LOG_FORMATS: ReadonlySet<string> = new Set(['access-log', 'aws-alb'
 /** A member this long that the message contains is a copy of it; a shorter one may match by chance. */
 const MIN_COPY_CHARS = 20;
 const EXCEPTION_BEFORE = /[\w.$]{1,100}(?:Error|Exception): $/;
+/** How far `EXCEPTION_BEFORE` can reach back: 100 characters of a name, and `Exception: `. */
 const MAX_CLASS_CHARS = 112;
 /** Far more than any quote shows. Masking a line of many megabytes takes seconds. */
 const MAX_MASKED_CHARS = 100_000;
@@ -76,7 +80,7 @@ function quotePart(event: LogEvent, part: string, maxChars: number): string {
 function bodyOf(event: LogEvent, drop: (text: string, pattern: RegExp) => string): string {
   const line = ownLine(event);
   if (isStructured(event)) return structuredBody(event);
-  // The message of these is the request alone; the client, upstream and status surround it.
+  // In an access log the message is the request alone. The client, upstream and status around it are kept too.
   if (ACCESS_LOG_FORMATS.has(event.format)) {
     const hasSyslogHeader = event.own === undefined && event.component !== undefined;
     return drop(line.slice(hasSyslogHeader ? line.indexOf(': ') + 1 : 0), ACCESS_LOG_TIME);

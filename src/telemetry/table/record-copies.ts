@@ -1,4 +1,10 @@
-/** Drops the records that are in two files: in `combined.log` and `error.log`, or where rotated logs overlap. */
+/**
+ * Drops the records that are in two files: in `combined.log` and `error.log`, or where rotated logs overlap. Two
+ * records with the same time and text are twins.
+ *
+ * The table (table.ts) has a row for each log record. A node is the process, pod or machine that wrote a log. A stream
+ * is the records of one file that name the same writer.
+ */
 
 import { posix } from 'node:path';
 import { distinct, soleItem } from '#common/collections';
@@ -10,7 +16,9 @@ import type { Table, TableFile } from './table.ts';
 /** In a file's name, a word that says that it holds some levels of a log. */
 const LEVELS =
   /(?<![a-z])(?:err(?:ors?)?|stderr|warn(?:ings?)?|fatal|crit(?:ical)?|exceptions?|info|wf)(?![a-z])/gi;
-/** The other words that do not say whose log it is: dates, with glog's time and process id, and endings. */
+/**
+ * Further words in a file's name that do not say whose log it is: dates, with glog's time and process id, and endings.
+ */
 const INCIDENTAL =
   /20\d\d-?\d\d-?\d\d(?:-\d{6}\.\d{1,9})?|(?<![a-z])(?:logs?|txt|jsonl?|out|stdout|debug|combined|all)(?![a-z])/gi;
 /** In an `owner`, what tells the instances of a program apart. */
@@ -24,13 +32,15 @@ interface Log {
   readonly file: TableFile;
   readonly period: Period;
   readonly folder: string;
-  /** What is left of its name without `LEVELS` and `INCIDENTAL`. */
+  /** The file's name without `LEVELS` and `INCIDENTAL`: `api` for `api-error.log`. */
   readonly owner: string;
+  /** Whether the file's name has a level, as `error.log` does. */
   readonly isOfLevels: boolean;
 }
 
 /**
- * Keeps each such record in the larger file alone, and makes a file with some levels of another's a part of that log.
+ * Keeps a record that two files have in the larger file alone. A file such as `error.log` whose copies are all from one
+ * fuller log becomes a part of that log.
  * @param nodes the node of each stream
  * @param mayBeRuns whether the files may be of several runs, whose nodes can write equal lines
  * @returns whether any were dropped
@@ -77,7 +87,7 @@ export function dropCopies(
   return copies.size > 0;
 }
 
-/** It stops early, since thousands of files may name one node. */
+/** The first `MAX_COMPARED` comparable logs. The search stops early, since thousands of files may name one node. */
 function firstComparable(logs: readonly Log[], isComparable: (log: Log) => boolean): Log[] {
   const found: Log[] = [];
   for (const log of logs) if (isComparable(log) && found.push(log) === MAX_COMPARED) break;
@@ -104,11 +114,14 @@ const sourceOf = ({ log }: TableFile): string => log.source ?? log.name;
 const sizeOf = ({ file }: Log): number => file.endRow - file.firstRow;
 
 /**
- * The rows of a log that others have too, each with such a log. Equal lines within a whole second may well be separate
- * events of one program, or of its replicas. They count only if a log with more records, another file of the same
- * rotation or one in another folder has all that this one has in its time. Different programs do not write equal lines,
- * so any that another log beside it has is a copy.
- * @param whole those of `others` of which it may hold some levels
+ * The rows of a log that other logs have too, each with such a log.
+ *
+ * If the times have fractions of a second, equal lines are always copies. With whole seconds, equal lines may be
+ * separate events of one program or of its replicas. They then count as copies in two cases. First, if all records of
+ * the shared period are also in a fuller log, in another file of the same rotation, or in a log of the same name in
+ * another folder. Second, if the other log is in the same folder and is no replica's, since different programs do not
+ * write equal lines.
+ * @param whole the logs among `others` from which `log` may hold some levels
  */
 function twinsOf(
   table: Table,
@@ -128,7 +141,7 @@ function twinsOf(
     .filter(({ period }) => overlap(log.period, period, -MIN_OVERLAP_MS));
   const fuller = whole.filter((other) => sizeOf(other) > rows.length);
   const twins = equalRows(table, reader, rows, distinct(fuller, parts));
-  // A rotation cuts within a second, so the other file has only a part of its first and its last.
+  // A rotation cuts within a second, so the other file has only some records of its first and its last second.
   const edges = parts.flatMap(({ period }) => [period.startMs, period.endMs]);
   if (twins.size > 0 && rows.every((row) => twins.has(row) || edges.includes(table.timeOf(row))))
     return twins;
@@ -144,7 +157,10 @@ function areReplicas(a: Log, b: Log): boolean {
   return a.owner !== b.owner && a.owner.replace(INSTANCE, '') === b.owner.replace(INSTANCE, '');
 }
 
-/** The rows whose time and text some other logs have, each with such a log. A record there is the twin of one row. */
+/**
+ * The rows whose time and text some other logs have, each with such a log. Each record of those logs matches at most
+ * one row.
+ */
 function equalRows(
   table: Table,
   reader: RecordReader,

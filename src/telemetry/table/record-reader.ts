@@ -1,4 +1,10 @@
-/** Reads the records of a table again from their files. */
+/**
+ * Reads the records of a table again from their files. The table (table.ts) has a row for each log record, with its
+ * offset but not its text.
+ *
+ * A batch is one line or JSON document that holds many records. A form is a group of records that differ only in their
+ * variable parts. A stream is the records of one file that name the same writer.
+ */
 
 import { LRUCache } from 'lru-cache';
 import { partitionPoint } from '#common/binary-search';
@@ -25,13 +31,18 @@ export interface Block {
 /** This much is read ahead after a row that was near the one before it. */
 const WINDOW_BYTES = 64 * 1024;
 const NEAR_BYTES = 4 * 1024;
-/** The text of the blocks with several records that stay parsed. Time order alternates between the blocks of all files. */
+/**
+ * The most bytes of text whose blocks with several records stay parsed, and how many of those bytes are never evicted.
+ * Many blocks must fit, because reading in time order alternates between the blocks of all files.
+ */
 const [MAX_PARSED_BYTES, LASTING_BYTES] = [40 * MIB, 28 * MIB];
 
 /** The memory for the first records that are asked for. Several stages ask for the same few. */
 const MAX_PICKED_BYTES = 16 * MIB;
 
-/** Node raises the limit of a process to the hard one, which is some thousands at least. */
+/**
+ * Safely below the limit on open files: Node.js raises that limit to the hard limit, which is some thousands at least.
+ */
 const MAX_OPEN_FILES = 128;
 
 interface OpenText {
@@ -40,7 +51,7 @@ interface OpenText {
   windowOffset: number;
 }
 
-/** It holds parsed records and buffers, so it should not outlive a call. */
+/** A reader holds parsed records and buffers, so it should not outlive a tool call. */
 export class RecordReader {
   readonly #table: Table;
   readonly #decoder = new LineDecoder(MAX_LINE_BYTES);
@@ -96,7 +107,7 @@ export class RecordReader {
     return { raw, rest };
   }
 
-  /** The record that a line of a row's file would be in that row's place. */
+  /** Parses a given line as if it stood in a row's place in the file. */
   parseInstead(row: number, line: string): LogEvent | undefined {
     const file = this.#table.fileOf(row);
     const start = { offset: this.#table.offset[row] ?? 0, line: this.#table.line[row] ?? 0 };
@@ -158,7 +169,7 @@ export class RecordReader {
     return event;
   }
 
-  /** The record of a row from a batch, without the others of it. */
+  /** Parses the record of a row from a batch, without the batch's other records. */
   #parsePart(row: number): LogEvent | undefined {
     const part = this.#table.kept.partOf(row);
     if (part === undefined) return undefined;
@@ -206,7 +217,10 @@ export class RecordReader {
     return events;
   }
 
-  /** The first blocks stay, since a pass over more than fit would otherwise find none of the previous pass. */
+  /**
+   * Caches a parsed block. The earliest blocks are never evicted: otherwise a second pass over more blocks than fit
+   * would find none of them cached.
+   */
   #keep(firstRow: number, events: (LogEvent | undefined)[], bytes: number): void {
     this.#parsedBytes += bytes;
     let older = 0;
@@ -263,7 +277,9 @@ export class RecordReader {
   }
 }
 
-/** The offset that no record which starts at another one goes beyond. */
+/**
+ * The offset beyond which a record that starts at `offset` cannot reach: the next XML markup, or the end of the text.
+ */
 function textEndAfter({ markup, endOffset }: TableFile, offset: number): number {
   return markup?.startAfter(offset) ?? endOffset;
 }

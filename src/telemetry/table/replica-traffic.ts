@@ -1,4 +1,10 @@
-/** Folds the messages between the replicas of a recording: those that repeat, and those that a partition stopped. */
+/**
+ * Groups routine messages between replicas, so that an answer can show each group as one line. Such a group is a fold:
+ * either messages that repeat, such as heartbeats, or all those that an injected partition stopped. The messages come
+ * from a recording, in which proxies logged the traffic between services.
+ *
+ * The table (table.ts) has a row for each log record.
+ */
 
 import { dirname } from 'node:path';
 import { memoizeWeakly } from '#common/collections';
@@ -22,7 +28,10 @@ export interface FoldedMessage extends Omit<WireMessage, 'words'> {
 }
 
 export interface MessageFold {
-  /** Whether a partition held or cut them, or their requests. Otherwise they have the same words, apart from numbers. */
+  /**
+   * Whether a partition held or cut the messages, or the requests that they answer. Otherwise the messages have the
+   * same words, apart from numbers.
+   */
   readonly isPartitioned: boolean;
   /** In the order of their files. */
   readonly messages: readonly FoldedMessage[];
@@ -44,7 +53,7 @@ const RELEASE_MS = 100;
 /** Messages that follow each other faster than this are one burst. */
 const BURST_MS = 1;
 
-/** An error or a rejection that a replica sent is in no fold. */
+/** The folds of a table. An error or a rejection that a replica sent is in no fold. */
 export const replicaTrafficOf: (loaded: LoadedTable) => ReplicaTraffic = memoizeWeakly(
   (loaded: LoadedTable): ReplicaTraffic => {
     const { partitioned, alike } = readMessages(loaded);
@@ -127,6 +136,7 @@ export function describeFold(fold: MessageFold, messages: readonly FoldedMessage
     onLink.slice(1).map(({ timeMs }, i) => timeMs - (onLink[i]?.timeMs ?? timeMs)),
   );
   const pauses = gaps.filter((ms) => ms >= BURST_MS);
+  // The messages come in bursts if more than half of the gaps are shorter than `BURST_MS`.
   const isBursty = 2 * pauses.length < gaps.length;
   const durations = messages.flatMap(({ duration_ms, blocking }) => (blocking ? [] : (duration_ms ?? [])));
   return [

@@ -1,4 +1,10 @@
-/** Finds a value, such as a user or a host, whose share of the records of a kind rises. */
+/**
+ * Finds a value, such as a user or a host, whose share of the records of a kind rises. Values are compared as the
+ * numbers or hashes that the table stores for slots.
+ *
+ * A kind is the records with the same message template, level and error. A form is a group of records that differ only
+ * in their variable parts, called slots: `17` in `job 17 failed`.
+ */
 
 import { distinct, memoize } from '#common/collections';
 import { increment } from '#common/counting';
@@ -33,18 +39,25 @@ interface Rise {
   readonly to: number;
 }
 
+/** A rise needs this many records with the value. */
 const MIN_RECORDS = 10;
-/** Of more records, only so many evenly chosen ones are searched. The result is counted in all. */
+/**
+ * Of more records than this, only an evenly spaced sample is searched. The value found is then counted in all records.
+ */
 const MAX_SEARCHED = 50_000;
-/** So many values are tested: those whose records lie closest together. */
+/** This many values are tested: the values whose records lie closest together. */
 const MAX_TESTED = 20;
-/** A rise within this share of the first records has no past to be compared with. */
+/** Without a baseline, a rise that starts within this first share of the records has no past to be compared with. */
 const MIN_PAST = 0.1;
-/** A value that vanishes is replaced by a new one if it had this part of the new one's share: a former pod has, and one of two users has not. */
+/**
+ * A rising value only replaces a vanishing value if the old one had at least this fraction of the new one's share. A
+ * replaced pod passes (100% before, 100% now). One of two users does not (50% before, 100% for the other now).
+ */
 const MIN_REPLACED = 2 / 3;
 
 /**
- * Undefined also if values come and go all the time, as the ids of requests that are each retried 20 times do.
+ * The strongest rise. Undefined if there is none, or if values come and go all the time, as the ids of requests that
+ * are each retried 20 times do.
  * @param current records with times
  * @param baseline the same kind in a healthy run, which is taken to come before
  */
@@ -109,12 +122,12 @@ function replacesAnother({ value, from, to }: Rise, records: readonly number[][]
     .some(([other, share]) => share >= least && share > MIN_FACTOR * (during.get(other) ?? 0));
 }
 
-/** The strongest first. */
+/** The rises among some records, each given as its list of values. The strongest rise comes first. */
 function risesIn(records: readonly number[][]): Rise[] {
   const byValue = new Map<number, number[]>();
   for (const [i, values] of records.entries())
     for (const value of values) byValue.getOrInsert(value, []).push(i);
-  // The middle half of evenly spread records covers half of all.
+  // If a value's records are evenly spread, their middle half spans half of all records, and the closeness is 0.
   const closeness = (positions: readonly number[]): number => {
     const quarter = positions.length >> 2;
     const width = (positions.at(-1 - quarter) ?? 0) - (positions[quarter] ?? 0) + 1;

@@ -1,3 +1,8 @@
+/**
+ * Gives queries the fields of one log record by name, and masks their values for answers. The record comes from a row
+ * of the table (table.ts), and may be text, JSON or a row of a CSV file.
+ */
+
 import { isMaskedByContext, isSecretField, maskRewritten } from '#common/safety/mask-secrets';
 import { MAX_QUOTE_CHARS, quoteLine } from '#common/safety/quote-line';
 import { REDACTED } from '#common/safety/secrets/redaction';

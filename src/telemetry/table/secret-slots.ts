@@ -1,4 +1,9 @@
-/** Finds the numbers in the table that are secrets, so that no median, range or comparison gives them away. */
+/**
+ * Finds the numbers in the table that are secrets, so that no median, range or comparison gives them away.
+ *
+ * The table (table.ts) has a row for each log record. A form is a group of records that differ only in their variable
+ * parts, called slots: `17` in `job 17 failed`.
+ */
 
 import { memoizeWeakly } from '#common/collections';
 import { increment } from '#common/counting';
@@ -9,7 +14,10 @@ import type { LoadedTable } from './load-table.ts';
 import type { Form } from './table.ts';
 import type { TableAccess } from './table-access.ts';
 
-/** A very short password is not masked, but a longer one in a later row is. These are valid as a port. */
+/**
+ * Numbers that are put into a slot to see whether it is masked. They have five digits, because a very short password is
+ * not masked while a longer one in a later row is. Both are valid as a port.
+ */
 const PROBES = ['54321', '54322'] as const;
 /** The most names of pairs that are tried for one slot. */
 const MAX_NAMES = 1_000;
@@ -51,7 +59,10 @@ function maskedPositions(access: TableAccess, row: number): number[] {
   });
 }
 
-/** In `{"name": "DB_PASSWORD", "value": 1234}` one slot decides whether another is a secret. The positions of such slots. */
+/**
+ * The positions of the slots that decide whether another slot is a secret, as `name` does in
+ * `{"name": "DB_PASSWORD", "value": 1234}`.
+ */
 function namePositions({ slots }: Form): number[] {
   const isMember = (member: string | undefined, pattern: RegExp): boolean =>
     member !== undefined && pattern.test(member.slice(member.lastIndexOf('.') + 1));

@@ -1,4 +1,7 @@
-/** What a quote that is too long can do without. Each function only omits, and marks the place. */
+/**
+ * Shortens the quote of a log record that is too long for an answer, by removing stack frames, package names and
+ * fields. Each function only omits text, and marks the place with `…`.
+ */
 
 import { isWordedAsFailure } from '#catalog/signals/failure-words';
 import { omitMatches, omitRanges } from '#common/shorten';
@@ -12,7 +15,7 @@ const PACKAGE = /\b(?:[a-z][a-z\d_]{0,40}\.){2,12}(?=[A-Z][a-z]|[A-Z]{2,8}[a-z])
 const NAMESPACE = /\b(?:[A-Z]\w{1,40}\.){1,8}(?=[A-Z]\w{0,80}Exception\b)/g;
 const PADDING = /\s{4,}/g;
 
-/** The frames, carets and quoted code go from a masked text, in which `↵` separates the lines. */
+/** Omits the frames, carets and quoted code from a masked text, in which `↵` separates the lines. */
 export function omitFrames(text: string): string {
   const lines = text.includes('↵') ? [...text.matchAll(/[^↵]+/g)] : [];
   const ranges = lines.flatMap(({ 0: line, index }, i) =>

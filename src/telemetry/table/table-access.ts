@@ -1,4 +1,10 @@
-/** What one call uses to get from the rows of a table to their records and fields. */
+/**
+ * What one tool call uses to get from the rows of a table to their records and fields. It also finds which slots a
+ * result depends on, so that the result can be reused for other rows without parsing them.
+ *
+ * The table (table.ts) has a row for each log record. A form is a group of records that differ only in their variable
+ * parts, called slots: `17` in `job 17 failed`.
+ */
 
 import { memoizeWeakly } from '#common/collections';
 import type { RunContext } from '#common/run-context';
@@ -22,14 +28,16 @@ export interface Dependency {
   probed?: { value: number; result: unknown };
 }
 
-/** These are valid as a status, and unlikely to occur in a result by chance. */
+/**
+ * Numbers that are put into a slot to see what changes. Both are valid as a status, and unlikely to occur by chance.
+ */
 const [PROBE, OTHER_PROBE] = [557, 443];
 /** The clock is read, and other calls get a turn, once in this many rows. */
 const BATCH_ROWS = 2_048;
-/** The time past the budget in which what was read is still queried. Hosts allow 15 s beyond the default budget. */
+/** The time past the budget in which what was read is still queried. MCP hosts allow 15 s beyond the default budget. */
 const GRACE_MS = 5_000;
 
-/** It holds parsed records, so it should not outlive the call. */
+/** An instance holds parsed records, so it should not outlive the tool call. */
 export class TableAccess {
   readonly loaded: LoadedTable;
   readonly reader: RecordReader;
@@ -47,7 +55,10 @@ export class TableAccess {
   /** A line or a value with its secrets masked. It is fast enough for every row. */
   readonly mask = (text: string): string => this.#masker.mask(text);
 
-  /** A row of the same form that need not be parsed, or else the row itself. It speaks for the wording, never for values. */
+  /**
+   * A row of the same form whose record is already parsed, or else the row itself. Its wording is the same, but its
+   * values may differ.
+   */
   sampleOf(row: number): number {
     return samplesOf(this.loaded).get(this.loaded.table.form[row] ?? 0) ?? row;
   }
@@ -91,9 +102,9 @@ export class TableAccess {
   }
 
   /**
-   * Like `scanAgain`, and tells whether the scanner now has the row's slots. It may have learned since that one of them is
-   * a message, and the row may have been masked because of an earlier line.
-   * @param line that of the row, if the caller has read it
+   * Like `scanAgain`, and tells whether the scanner now has the row's slots. The slots can differ if the scanner has
+   * since learned that one of them is a message, or if the row was masked because of an earlier line.
+   * @param line the row's line, if the caller has read it
    */
   findsSlots(row: number, line?: string): boolean {
     const { table } = this.loaded;

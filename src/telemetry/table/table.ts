@@ -1,4 +1,11 @@
-/** The one store of log records: a row for each, in typed arrays. Text stays in the files, and is found by offset. */
+/**
+ * The one store of log records: a row for each, in typed arrays. Text stays in the files, and is found by offset.
+ *
+ * A record is one log entry with its further lines, such as a stack trace. A form is a group of records that differ
+ * only in their variable parts, called slots: `17` in `job 17 failed`. A row stores its form and the values of its
+ * slots. A stream is the records of one file that name the same writer. An envelope is what a collector such as Docker
+ * wraps around a line.
+ */
 
 import type { Period } from '#common/interval';
 import type { Content } from '#formats/files/content';
@@ -44,7 +51,9 @@ export interface Form {
   readonly members: ReadonlyMap<string, string | undefined> | undefined;
   /** The lines of its first record that name the exception and its deepest cause. Not masked. */
   readonly exception: string | undefined;
-  /** It ends with the record's inner failure, if it has one. */
+  /**
+   * The deepest cause. It ends with the failure that only a further line states (`innerFailureOf`), if there is one.
+   */
   readonly cause: string | undefined;
   /** Whether the fixed words of its first line are worded as a failure. */
   readonly isWorded: boolean;
@@ -110,7 +119,7 @@ export interface TableFile {
   report: FileReport | undefined;
 }
 
-/** From a row of a file to that of the next newer record. The rows of a file that was reversed are in time order. */
+/** The step from a row of a file to the row of the next newer record. The rows of a reversed file are in time order. */
 export function stepInTime({ isNewestFirst, pipeline }: TableFile): 1 | -1 {
   return isNewestFirst && !pipeline.context.isReversed ? -1 : 1;
 }
@@ -269,7 +278,7 @@ export class Table {
     return startMs <= endMs ? { startMs, endMs } : undefined;
   }
 
-  /** About how much memory it takes. */
+  /** About how much memory the table takes. A value is a double of 8 bytes. */
   get bytes(): number {
     const entries = this.forms.length + this.streams.length;
     return this.rows * ROW_BYTES + this.#valueCount * 8 + entries * ENTRY_BYTES + this.kept.bytes;
@@ -285,8 +294,9 @@ export class Table {
   }
 }
 
+/** A row's entries in the columns: two of 8 bytes, and four of 4. */
 const ROW_BYTES = 32;
-/** A form with its message and its shortcut, or a stream with its names. */
+/** The estimated size of a form with its message and its shortcut, or of a stream with its names. */
 const ENTRY_BYTES = 600;
 
 function doubled<Column extends Float64Array | Uint32Array>(

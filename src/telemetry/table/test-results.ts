@@ -1,4 +1,10 @@
-/** Reads what the test runners and CI jobs among the files of a table reported. */
+/**
+ * Reads what the test runners and CI jobs among the files of a table reported. The input is console output or XML
+ * reports. The catalog describes each runner's lines, and the markers by which its output is recognized.
+ *
+ * The table (table.ts) has a row for each log record. A form is a group of records that differ only in their variable
+ * parts, called slots: `17` in `job 17 failed`.
+ */
 
 import { OutputReader } from '#catalog/tests/output-reader';
 import { isOfCommand, type TestResults } from '#catalog/tests/results';
@@ -14,14 +20,17 @@ import type { TableFile } from './table.ts';
 import type { TableAccess } from './table-access.ts';
 
 export interface FoundTests {
-  /** A file may have those of several runners. */
+  /** One file may have the results of several runners. */
   readonly found: readonly { readonly file: TableFile; readonly results: TestResults }[];
-  /** The names of the files that are documents and no logs. */
+  /** The names of the files that are XML reports, not logs. */
   readonly reports: ReadonlySet<string>;
   readonly gaps: string[];
 }
 
-/** A runner shows at the start or the end of its output, or in the first line of a record. */
+/**
+ * This much of the start and the end of a file is searched for a runner's marker. The records' messages are searched
+ * too.
+ */
 const END_BYTES = 16_384;
 /** Of a long output, only the records this near to a runner's line are read. */
 const NEAR_ROWS = 12;
@@ -105,7 +114,10 @@ async function readOutput(access: TableAccess, file: TableFile): Promise<TestRes
   return reader.results();
 }
 
-/** The readings of each line of a record. A parser may have taken the first word of a runner's line for a level. */
+/**
+ * For each line of a record, the texts to match. The first line is given both whole and as the parsed message, since a
+ * parser may have taken the first word of a runner's line for a level.
+ */
 function linesOf(event: LogEvent): string[][] {
   const { raw, rest = [] } = event.own ?? event;
   const [first = '', ...others] = [raw, ...rest].map((line) =>

@@ -1,4 +1,7 @@
-/** Reports the times of a file that seem wrong, and keeps a stray one from ordering anything. */
+/**
+ * Reports the times of a file that seem wrong. A stray time is one that the records around it contradict. The table
+ * replaces a stray time, so that it does not affect the order of records.
+ */
 
 import { DAY_MS } from '#formats/logs/times/calendar';
 import { strayWarnings } from '#formats/logs/times/stray-times';
@@ -11,7 +14,7 @@ const JITTER_MS = 1_000;
 /** A shorter step forward is neither a stray time nor a change to daylight saving time. */
 const LONG_STEP_MS = 1_800_000;
 
-/** Once a file is read, gives each record with a stray time that of the line beside it. */
+/** Once a file is read, gives each record with a stray time the time of the line beside it. */
 export function placeStrays(table: Table, file: TableFile): void {
   const strays = isSuspect(table, file) ? orderOf(table, file, (row) => row).findStrays() : [];
   if (strays.length === 0) return;
@@ -34,7 +37,9 @@ export function timeWarnings(table: Table, file: TableFile): FileWarning[] {
   return warnings.map((text) => ({ text, topic: order.isUntimed ? 'no-times' : undefined }));
 }
 
-/** Events are listed by object, not by time. */
+/**
+ * Whether a file's times need checking. A listing of cluster objects is exempt, since its events are not in time order.
+ */
 function isSuspect(table: Table, file: TableFile): boolean {
   return !file.log.state && !isOrdinary(table, file);
 }

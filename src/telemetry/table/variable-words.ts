@@ -1,4 +1,9 @@
-/** Reads the words without a digit that are slots. The same word may be fixed in another form, so both are counted. */
+/**
+ * Reads the words without a digit that are slots, such as user names (scan/word-slots.ts). The same word may be fixed
+ * text in another form, so `commonWordsOf` counts both. The table stores such a word as a hash, called its value.
+ *
+ * A form is a group of records that differ only in their variable parts, called slots: `17` in `job 17 failed`.
+ */
 
 import { distinct } from '#common/collections';
 import { sumBy } from '#common/counting';
@@ -43,8 +48,8 @@ export function wordWithValue(access: TableAccess, row: number, value: number): 
 }
 
 /**
- * Of records whose message has a variable word, the few words that far more of them have than the others, the most
- * frequent first. No record has two of them.
+ * Among records whose message has a variable word, the few words that are far more frequent than the other words, the
+ * most frequent first. No record has two of the returned words.
  */
 export function commonWordsOf(
   access: TableAccess,

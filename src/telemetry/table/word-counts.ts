@@ -1,4 +1,10 @@
-/** Counts the records of a kind by a word of theirs that has only a few values, such as a host, a state or a count. */
+/**
+ * Counts the records of a kind by a word of theirs that has only a few values, such as a host, a state or a count. The
+ * counts by one such word are a division.
+ *
+ * A kind is the records with the same message template, level and error. A form is a group of records that differ only
+ * in their variable parts, called slots: `17` in `job 17 failed`.
+ */
 
 import { soleItem } from '#common/collections';
 import { sumBy } from '#common/counting';
@@ -9,8 +15,11 @@ import type { TableAccess } from './table-access.ts';
 import { commonWordsOf, variableWordsOf } from './variable-words.ts';
 
 const MAX_VALUES = 4;
-/** One record of each cell is read. A kind with more cells is not counted. */
+/** One record of each cell (`Cell`) is parsed. A kind with more cells is not counted. */
 const MAX_CELLS = 64;
+/**
+ * The most batches that are parsed for a count. A batch is a line or document with many records, and is parsed whole.
+ */
 const MAX_BATCHES = 8;
 const WORD_BREAK = /[\s,;="'()[\]]+/;
 const NUMBER_OR_TIME =
@@ -21,10 +30,10 @@ const UNIT = /^(?:[mnu\u00b5]?s|sec|seconds|%|[kmg]i?b|bytes)\.?$/i;
 
 /** The records with one value of a word. */
 export interface WordCount {
-  /** Masked. Empty for the records that end before it. */
+  /** Masked. Empty for the records whose message ends before the word's position. */
   readonly word: string;
   count: number;
-  /** The first of them, in the order in which the rows were given. */
+  /** The first of these records, in the order in which the rows were given. */
   readonly row: number;
 }
 
@@ -66,12 +75,14 @@ export function divisionsOf(access: TableAccess, rows: ArrayLike<number> & Itera
     wordsOf(access, row, new Set(positions.get(table.formOf(row))?.map((at) => table.valueAt(row, at)))),
   );
   const texts = cells.map(({ row, count }) => [recordBody(access.reader.event(row)), count] as const);
-  // Of `db-1 lost db-2` and `db-2 lost db-1`, grep finds either word in both.
+  // A count is shown only if grep would confirm it. In `db-1 lost db-2` and `db-2 lost db-1`, grep finds either word in
+  // both lines.
   const isAsGrepCounts = ({ word, count }: WordCount): boolean => {
     const whole = new RegExp(`(?<!\\w)${RegExp.escape(word)}(?!\\w)`);
     return word === '' || sumBy(texts, ([text, records]) => (whole.test(text) ? records : 0)) === count;
   };
   const length = Math.max(0, ...lines.map((words) => words.length));
+  // Values must repeat: a number needs two records per value on average, and a word needs any one repeat.
   const divisions = Array.from({ length }, (_, at) => divisionAt(cells, lines, at) ?? [])
     .flat()
     .filter(({ name, values }) => rows.length >= (name ? 2 * values.length : values.length + 1))
@@ -79,7 +90,7 @@ export function divisionsOf(access: TableAccess, rows: ArrayLike<number> & Itera
   return [...byCommonWords(access, rows), ...divisions];
 }
 
-/** Of a word that has many values, those that stand out. */
+/** For a position with many different words, a division into the few words that stand out and all others. */
 function byCommonWords(access: TableAccess, rows: ArrayLike<number> & Iterable<number>): Division[] {
   const common = commonWordsOf(access, rows);
   const having = new Set(common.flatMap((word) => word.rows));
@@ -130,7 +141,7 @@ function wordsOf(access: TableAccess, row: number, values: ReadonlySet<number>):
     );
 }
 
-/** Undefined if reading a record of each would take too long. */
+/** The cells of some rows. Undefined if parsing a record of each cell would take too long. */
 function cellsOf(
   access: TableAccess,
   rows: Iterable<number>,

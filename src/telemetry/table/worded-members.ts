@@ -1,4 +1,10 @@
-/** Finds the JSON records in which the value of a member is worded as a failure. Such values are not part of the form. */
+/**
+ * Finds the JSON records in which the value of a member is worded as a failure: `"detail":"connection refused"`. Such a
+ * value is a slot, so the record's form does not show the failure.
+ *
+ * The table (table.ts) has a row for each log record. A form is a group of records that differ only in their variable
+ * parts, called slots: `17` in `job 17 failed`.
+ */
 
 import { memoize } from '#common/collections';
 import type { Rows } from '#common/time-order';
@@ -14,15 +20,15 @@ const MAX_VALUE_CHARS = 2_000;
 
 interface Member {
   readonly position: number;
-  /** Its slot in the scanner. */
+  /** The member's slot in the scanner. */
   readonly index: number;
-  /** How many of its values were read in this form. */
+  /** How many of the member's values were read in this form. */
   values: number;
   hasProse: boolean;
 }
 
 /**
- * A form that is worded as a failure itself is not searched.
+ * The rows with such a member. A form that is itself worded as a failure is not searched.
  * @param rowsByForm the rows to search, in one list for each form
  */
 export function findWordedMembers(access: TableAccess, rowsByForm: readonly Rows[]): Set<number> {
@@ -39,7 +45,8 @@ export function findWordedMembers(access: TableAccess, rowsByForm: readonly Rows
       const value = table.valueAt(row, member.position);
       if (known.has(value)) continue;
       const text = scanner.textOf(member.index).slice(0, MAX_VALUE_CHARS);
-      // A single word is an outcome, which is judged with its name, or the value of a setting.
+      // Only text with a space counts. A single word is an outcome, which is judged elsewhere with its name, or a
+      // setting.
       const isProse = text.includes(' ');
       known.set(value, isProse && reportsFailure(text));
       member.values++;

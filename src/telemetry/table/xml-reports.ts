@@ -1,4 +1,7 @@
-/** Test reports in XML. They are documents, of which only the embedded text is a log. */
+/**
+ * Separates the markup of an XML test report, such as JUnit's, from the text that the tests printed or threw. Only that
+ * text is read as a log. Character data is the content of a CDATA section.
+ */
 
 import { partitionPoint } from '#common/binary-search';
 import type { LogEvent } from '#formats/logs/event';
@@ -14,7 +17,9 @@ const DESCRIPTION = /^<(?:doc|arg|var|stat|tag)[\s>]/;
 const DATA_BOUND = /(<!\[CDATA\[|\]\]>)/;
 const ENTITIES: Record<string, string> = { lt: '<', gt: '>', amp: '&', quot: '"', apos: "'" };
 
-/** The lines of a report that only give its structure. They are most of it, and belong to no record. */
+/**
+ * Tracks the lines of a report that only give its structure. These are most of its lines, and belong to no log record.
+ */
 export class ReportMarkup {
   /** The offset of each run of such lines. */
   readonly #starts: number[] = [];
@@ -30,7 +35,10 @@ export class ReportMarkup {
     return head.trimStart().startsWith('<') && ROOT.test(head) ? new ReportMarkup() : undefined;
   }
 
-  /** Takes each line in order, and tells whether it is markup. The first is not, so that every report has a record. */
+  /**
+   * Takes each line in order, and tells whether it is markup. The first line never is, so that every report has a
+   * record.
+   */
   takes(line: string, offset: number, isFirst: boolean): boolean {
     const [opened, closed] = [line.lastIndexOf('<![CDATA['), line.lastIndexOf(']]>')];
     const isTaken = !isFirst && !this.#isInData && opened < 0 && isStructure(line.trim());

@@ -11,8 +11,9 @@ const ZONE_GAP = { minMs: 25 * MINUTE_MS, maxMs: 14 * HOUR_MS + 5 * MINUTE_MS };
 const NEAR_MS = MINUTE_MS;
 
 /**
- * Whether a zone may explain why one row is later than another. That takes a log whose zone was assumed, such as one
- * with `16:00:05` beside one with `16:00:05+0800`. Logs that start together are in the same zone.
+ * Whether time zones may explain why one row of the table is later than another. That requires a log whose zone was
+ * assumed, such as a log with `16:00:05` beside a log with `16:00:05+0800`. Logs that start together are in the same
+ * zone.
  */
 export function mayBeZoneGap(table: Table, row: number, later: number): boolean {
   const gapMs = table.timeOf(later) - table.timeOf(row);

@@ -1,3 +1,10 @@
+/**
+ * Attributes each step in a trace of AI agents to its agent, and makes sure that tokens are counted once. A run is the
+ * span of one agent's work on one prompt.
+ *
+ * A step is a span that stands for one action of an AI agent, such as a model call or a tool call.
+ */
+
 import { partitionPoint } from '#common/binary-search';
 import type { Span } from '../span.ts';
 import { buildTree, hasEnded, type SpanNode } from '../tree.ts';
@@ -50,7 +57,7 @@ export function assignAgents(given: Span[]): Span[] {
         attributes: details.attributes.filter(({ name }) => !TOKEN_NAMES.has(name)),
       };
   }
-  // A copy of a span must stay equal to it.
+  // The tree drops duplicate spans. A duplicate gets the same service, so that it is still recognized as one.
   const services = new Map(spans.flatMap(({ spanId, service, step }) => (step ? [[spanId, service]] : [])));
   for (const span of given)
     if (span.step || !hasEnded(span)) span.service = services.get(span.spanId) ?? span.service;
@@ -66,8 +73,9 @@ const isTwin = (a: Span, b: Span): boolean =>
   a.step?.inputTokens === b.step?.inputTokens && (encloses(a, b) || encloses(b, a));
 
 /**
- * The run of each call that lies beside it and not below it, as when a framework does not make the run's span current.
- * A call with the run's response id shows that. The run then also has the other calls beside it that only it encloses.
+ * Finds the run of each call that is a sibling of its run and not a child, as when a framework does not make the run's
+ * span current. A sibling call with the run's response id reveals this. The run then also gets the other sibling calls
+ * that lie within its time and within no other run's.
  */
 function findOwners(spans: readonly Span[]): Map<Span, Span> {
   const owners = new Map<Span, Span>();

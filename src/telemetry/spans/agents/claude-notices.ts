@@ -11,7 +11,7 @@ export function readRetry(record: JsonObject): string | undefined {
   if (type !== 'system' || (subtype !== 'api_error' && subtype !== 'api_retry')) return undefined;
   const status = asString(record.error_status ?? membersOf(error).status);
   let reason = asString(error);
-  // The client's error wraps that of the API or the socket, which says most.
+  // The client's error wraps the error of the API or the socket. The innermost one is the most specific.
   for (let inner = error ?? record.cause, depth = 0; isObject(inner) && depth < MAX_NESTING; depth++) {
     reason = asString(inner.message ?? inner.code) ?? reason;
     inner = inner.error ?? inner.cause;
@@ -21,7 +21,7 @@ export function readRetry(record: JsonObject): string | undefined {
 
 export interface FailedTask {
   id: string;
-  /** The call that started it. */
+  /** The id of the tool call that started the task. */
   callId: unknown;
   summary: string;
 }

@@ -1,4 +1,4 @@
-/** The spans that Claude Code exports, in the terms of the GenAI conventions. */
+/** Translates the spans that Claude Code exports into the terms of OpenTelemetry's GenAI conventions. */
 
 import { asNumber, asString } from '#common/json';
 

@@ -1,4 +1,8 @@
-/** The session files of Codex, which it calls rollouts. A file is a trace, with a run of the agent for each prompt. */
+/**
+ * Builds spans from the session files of Codex, which it calls rollouts. A file is a trace, with a run of the agent (a
+ * turn) for each prompt. An item is one entry of a rollout, such as a message or a tool call. A draft is a span whose
+ * end may not have been read yet.
+ */
 
 import { asNumber, asString, digestOf, type JsonObject, membersOf, parseJson } from '#common/json';
 import {
@@ -84,7 +88,7 @@ class CodexSession {
   #turn: SpanDraft | undefined;
   /** The latest model call of the turn. */
   #message: SpanDraft | undefined;
-  /** Whether the model has been given something since then. */
+  /** Whether the model has been given a prompt or a result since that call. */
   #hasInput = true;
   #model: string | undefined;
   #totalUsage = '';
@@ -148,7 +152,10 @@ class CodexSession {
     return this.#turn;
   }
 
-  /** A prompt is recorded twice, and one may be queued while a call runs. */
+  /**
+   * Starts a new turn only after a model call and with no tool call open: Codex records each prompt twice, and a prompt
+   * may be queued while a call runs.
+   */
   #addPrompt(): void {
     if (this.#message && this.#calls.size === 0) this.#leaveTurn();
     this.#run();
@@ -200,7 +207,10 @@ class CodexSession {
     answerCall(call, text, exitCode !== 0 || membersOf(output).success === false, this.#timeMs);
   }
 
-  /** The same count is written again when only the rate limits change. */
+  /**
+   * Adds token counts. Codex writes the same count again when only the rate limits change, and such a repeat is
+   * skipped.
+   */
   #addUsage({ last_token_usage: last, total_token_usage: total }: JsonObject): void {
     const digest = total === undefined ? '' : digestOf(total);
     if (last === undefined || (digest !== '' && digest === this.#totalUsage)) return;
@@ -210,7 +220,7 @@ class CodexSession {
       attributes[name] = (asNumber(attributes[name]) ?? 0) + (asNumber(membersOf(last)[key]) ?? 0);
   }
 
-  /** A user who interrupts a turn is no failure, but its open calls get no result. */
+  /** A user's interruption of a turn is not a failure, but the turn's open calls get no result. */
   #endTurn({ error }: JsonObject): void {
     if (this.#turn === undefined) return;
     this.#turn.endMs = this.#timeMs;

@@ -1,4 +1,7 @@
-/** What the readers of transcripts and MCP logs share. Both pair requests with results that come lines or files later. */
+/**
+ * What the readers of AI agents' transcripts and of MCP logs share. A conversation is either kind of file. The readers
+ * pair requests with results that come lines or files later, and so build each span as a draft first.
+ */
 
 import { asString, digestOf, type JsonObject, objectsIn } from '#common/json';
 import { counted } from '#common/plural';
@@ -37,7 +40,10 @@ export function textOf(content: unknown): string {
   );
 }
 
-/** The masked start of a text, as a copy that does not keep the whole text in memory. */
+/**
+ * The masked start of a text, as a copy that does not keep the whole text in memory. Twenty times the final length is
+ * read, since collapsing whitespace and masking shorten the text.
+ */
 export function preview(text: string): string {
   return Buffer.from(
     quoteLine(text.slice(0, 20 * PREVIEW_CHARS).replace(/\s+/g, ' '), PREVIEW_CHARS),

@@ -1,4 +1,7 @@
-/** Spans as the OpenAI Agents SDK and Langfuse export them. */
+/**
+ * Converts the spans that the OpenAI Agents SDK and Langfuse export to OTLP, the OpenTelemetry format. Langfuse calls a
+ * span an observation.
+ */
 
 import { asString, isObject, type JsonObject, membersOf } from '#common/json';
 import { CACHED_TOKENS, INPUT_TOKENS, OUTPUT_TOKENS, stepToOtlp } from './step.ts';

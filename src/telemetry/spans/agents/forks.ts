@@ -1,4 +1,9 @@
-/** A forked session begins with a copy of its parent's steps. They were taken once, and stay in one of the sessions. */
+/**
+ * Removes the duplicate steps of forked agent sessions. A fork begins with a copy of its parent's steps, which happened
+ * only once. A draft is a span that is being built, and a run is an agent's work on one prompt.
+ *
+ * A step is a span that stands for one action of an AI agent, such as a model call or a tool call.
+ */
 
 import { sumBy } from '#common/counting';
 import { isOpen, type SpanDraft } from './conversation.ts';

@@ -3,7 +3,7 @@
 import { asNumber, asString, isObject, type JsonObject, objectsIn } from '#common/json';
 import { agentConverterOf } from './exports.ts';
 
-/** The first version of the API numbers its pages. The second gives a cursor on all but the last. */
+/** The first version of the API numbers its pages. The second version gives a cursor on all pages but the last. */
 export interface ListPage {
   number: number | undefined;
   total: number | undefined;

@@ -1,4 +1,7 @@
-/** The requests in Claude Desktop's MCP logs. A connection is a trace, and its server stands for the agent. */
+/**
+ * Builds spans from the requests in Claude Desktop's MCP logs. Each connection is a trace, and its MCP server is the
+ * service of the spans. A draft is a span whose end may not have been read yet.
+ */
 
 import { asString, membersOf, parseJson } from '#common/json';
 import { quoteLongIds } from '#formats/json/text';

@@ -1,3 +1,8 @@
+/**
+ * Reads the transcripts of AI agents and MCP logs, together called conversations, and turns them into spans. A rollout
+ * is a transcript of Codex. A draft is a span whose end may not have been read yet.
+ */
+
 import { counted } from '#common/plural';
 import { readLines } from '#formats/files/read-lines';
 import type { LogFile } from '#formats/logs/event';

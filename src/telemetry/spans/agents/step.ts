@@ -1,4 +1,8 @@
-/** What a span means in a run of agents, by OpenTelemetry's GenAI conventions or those of OpenInference. */
+/**
+ * What a span means in a run of agents, by OpenTelemetry's GenAI conventions or those of OpenInference.
+ *
+ * A step is a span that stands for one action of an AI agent, such as a model call or a tool call.
+ */
 
 import { asNumber, asString, digestOf, type JsonObject } from '#common/json';
 import { forEachAttribute } from '../readers/span-fields.ts';
@@ -143,6 +147,7 @@ export function stepToOtlp(format: string, parts: StepParts): JsonObject {
     name: operation === 'step' ? subject : `${operation} ${subject ?? ''}`.trim(),
     startTimeUnixNano: nanos(parts.startMs),
     endTimeUnixNano: nanos(parts.endMs),
+    // 2 is OTLP's status code for an error.
     status: error === undefined ? {} : { code: 2, message: error },
     attributes: Object.fromEntries(Object.entries(attributes).filter(([, found]) => (found ?? '') !== '')),
     resource: { attributes: { 'service.name': service } },

@@ -1,3 +1,7 @@
+/**
+ * Recognizes the transcripts of AI agents by the first bytes of a file, its head. A rollout is a transcript of Codex.
+ */
+
 import { asString, isObject, type JsonObject, membersOf, parseJson } from '#common/json';
 
 const MARKER = /"(?:sessionId|session_id|leafUuid|parentUuid|file-history-snapshot)"/;
@@ -29,7 +33,8 @@ export function isTranscriptHead(head: string): boolean {
   const lines = head.split('\n').filter((line) => line.trim() !== '');
   const records = lines.map((line) => membersOf(parseJson(line)));
   const isStart = (line: string, i: number): boolean => RECORD_START.test(line) || isRecord(records[i] ?? {});
-  // A log may quote a few records, and a transcript may have a few lines of standard error.
+  // At least half of the lines must be records with a `type`. A log may quote a few records, and a transcript may have
+  // a few lines of standard error.
   const typed = lines.filter((line, i) => 'type' in (records[i] ?? {}) || RECORD_START.test(line));
   return lines.some(isStart) && 2 * typed.length >= lines.length;
 }

@@ -1,4 +1,10 @@
-/** Session files of Claude Code and the Agent SDK, and their `stream-json` output. A session is a trace. */
+/**
+ * Builds spans from the session files of Claude Code and the Agent SDK, and from their `stream-json` output.
+ *
+ * A session is a trace. A thread is the records of the main agent or of one subagent, which the files call a sidechain.
+ * A run is an agent's work on one prompt, and its steps are its model calls and tool calls. A draft is a span whose end
+ * may not have been read yet.
+ */
 
 import { sumBy } from '#common/counting';
 import { asNumber, asString, digestOf, type JsonObject, membersOf, objectsIn, parseJson } from '#common/json';
@@ -24,9 +30,9 @@ const MAIN = 'main';
 interface AgentRun {
   span: SpanDraft;
   steps: SpanDraft[];
-  /** The time of its latest record. */
+  /** The time of the run's latest record. */
   lastMs: number;
-  /** The digest of its first prompt. */
+  /** The digest of the run's first prompt. */
   prompt: string | undefined;
   isOver: boolean;
   /** The failed attempts at a model call since the last answer. */
@@ -129,7 +135,7 @@ class TranscriptSession {
     run.span.endMs = latest(run.span.endMs, timeMs);
   }
 
-  /** Early versions give a subagent no id, so its records are followed back to their first. */
+  /** The thread of a record. Early versions give a subagent no id, so the id of its first record stands in. */
   #threadOf({ parent_tool_use_id, isSidechain, agentId, parentUuid, uuid }: JsonObject): string {
     if (isSidechain !== true) return asString(parent_tool_use_id) ?? MAIN;
     const inherited = this.#threadOfRecord.get(parentUuid);
@@ -222,7 +228,7 @@ class TranscriptSession {
     const current = new Set(this.#threads.values());
     for (const run of this.#runs) {
       const lastMessage = run.steps.findLastIndex(({ operation }) => operation === 'chat');
-      // A prompt alone may have been queued while the call ran.
+      // A run is over only once a later run has steps, since a prompt alone may have been queued while a call ran.
       const isOver = run.isOver || (!current.has(run) && this.#wentOnAfter(run));
       for (const [i, step] of run.steps.entries())
         if (isOpen(step) && (isOver || i < lastMessage))
@@ -235,7 +241,9 @@ class TranscriptSession {
     return unclaimed.filter((call) => !isOpen(call) && call.error === undefined);
   }
 
-  /** Retries that got an answer in the end are part of that model call. */
+  /**
+   * Adds a failed model call for retries that never got an answer. Retries that got one are part of that model call.
+   */
   #addRetries({ retries, span, lastMs: endMs }: AgentRun): SpanDraft | undefined {
     if (retries === undefined) return undefined;
     const { count, reason, startMs, place } = retries;
@@ -272,7 +280,9 @@ class TranscriptSession {
     return this.#runs.findLast(({ span, steps }) => span.subject === MAIN && steps.length > 0) !== run;
   }
 
-  /** Puts each subagent under the call that names it, or else under one with its prompt. Returns the other calls. */
+  /**
+   * Puts each subagent under the call that names it, or else under a call with its prompt. Returns the calls left over.
+   */
   #linkSubagents(): SpanDraft[] {
     const unclaimed = new Map(this.#delegations);
     const link = (run: AgentRun, id: unknown): boolean => {
@@ -300,7 +310,10 @@ class TranscriptSession {
   }
 }
 
-/** Streamed messages give their output tokens before they end, so the last one gets the rest of the run's total. */
+/**
+ * Ends a run. A streamed message reports its output tokens before it is complete, so the run's last message gets the
+ * rest of the run's total.
+ */
 function endRun(run: AgentRun, { subtype, is_error: isError, usage }: JsonObject): void {
   run.isOver = true;
   const reason = asString(subtype) ?? '';

@@ -1,4 +1,10 @@
-/** Chrome's trace events, as PyTorch, Node.js, Bazel and Perfetto write them. */
+/**
+ * Builds spans from Chrome's trace events, as PyTorch, Node.js, Bazel and Perfetto write them.
+ *
+ * An event's phase (`ph`) says what it is: `B` and `E` begin and end work, `X` is both, `i` and `I` are instants, `M`
+ * is metadata, and `b`, `e` and `n` are asynchronous. A slice is one piece of work, and a track is the events of one
+ * thread or one asynchronous id.
+ */
 
 import { distinct } from '#common/collections';
 import { hashText } from '#common/hash';
@@ -17,7 +23,7 @@ const FIRST_OBJECT = /^[\s[]{0,80}\{(?:[^{}]|\{[^{}]{0,2000}\}){0,2000}\}/;
 const PHASE = /"ph"\s{0,8}:\s{0,8}"[A-Za-z]"/;
 const EXTENSIONS = /(?:\.(?:pt|trace|profile|jsonl?|log|gz|zst|bz2|xz)){1,4}$/i;
 
-/** `events` for a bare list of them, which may lack its closing bracket. */
+/** Where a file has its events: in a list named `traceEvents`, or as a bare list (`events`), which may lack its `]`. */
 export function chromeLayoutOf(head: string): 'traceEvents' | 'events' | undefined {
   const [document = ''] = head.trimStart().split('\n{"', 1);
   if (document.startsWith('{') && LIST_OF_EVENTS.test(document)) return 'traceEvents';
@@ -108,7 +114,10 @@ export class ChromeEvents {
     return { problems: problems.filter((problem) => problem !== false), isDamaged };
   }
 
-  /** A file is one node, unless it has several processes. PyTorch lists the devices of one process as such. */
+  /**
+   * The resource of each process id. A file is one instance, unless it has several processes. PyTorch lists the devices
+   * of one process as processes, so its files are always one instance.
+   */
   #resources(pids: readonly unknown[]): Map<unknown, JsonObject> {
     const stem = this.#file.replace(EXTENSIONS, '');
     const isOne = pids.length <= 1 || 'deviceProperties' in this.#envelope;
@@ -123,7 +132,10 @@ export class ChromeEvents {
   }
 }
 
-/** The slices of a track, each before those within it. An end belongs to the last begin that has none. */
+/**
+ * The slices of a track, each before the slices within it. An end event closes the latest begin event that is still
+ * open.
+ */
 function pairEvents(events: readonly { event: JsonObject; line: number }[]): Slice[] {
   const [slices, open]: [Slice[], Slice[]] = [[], []];
   for (const { event, line } of events.toSorted((a, b) => Number(a.event.ts) - Number(b.event.ts))) {

@@ -7,7 +7,7 @@ import { asString, type JsonObject, membersOf, parseJson } from '#common/json';
 import { isoToNanos } from './console-spans.ts';
 import { splitPrefix } from './printed-objects.ts';
 
-/** Only the trace id of a span is padded. Those of links and log records are not. */
+/** Only the `Trace ID` label of a span is padded with spaces. The labels of links and log records are not. */
 const SPAN_ID_LINE = /Trace ID {1,8}: [\da-f]{32}/;
 
 /** Whether a line holds the trace id of such a span. */

@@ -1,4 +1,7 @@
-/** Spans as the console exporters of OpenTelemetry's SDKs for Python, Go and Node.js print them, and others that are read as OTLP. */
+/**
+ * Converts spans to OTLP, the OpenTelemetry format, from what the console exporters of the SDKs for Python, Go and
+ * Node.js print. The exports of AI agents (agents/exports.ts) are converted through the same functions.
+ */
 
 import { asNumber, asString, isObject, type JsonObject, membersOf, objectsIn } from '#common/json';
 import { agentConverterOf } from '../agents/exports.ts';
@@ -109,7 +112,7 @@ function fromNode(span: JsonObject): JsonObject {
   };
 }
 
-/** `Date.parse` drops the digits after the milliseconds. */
+/** An ISO time as nanoseconds. The microseconds are read separately, because `Date.parse` drops them. */
 export function isoToNanos(value: unknown): string | undefined {
   if (typeof value === 'number') return microsToNanos(value / 1000);
   const text = asString(value) ?? '';
@@ -117,7 +120,7 @@ export function isoToNanos(value: unknown): string | undefined {
   return microsToNanos(Date.parse(text) * 1_000 + Number(micros.padEnd(3, '0')));
 }
 
-/** As digits, because a number cannot hold nanoseconds since the epoch. */
+/** The nanoseconds as a string of digits, because a number cannot hold nanoseconds since the epoch exactly. */
 export function microsToNanos(micros: number): string | undefined {
   return Number.isFinite(micros) ? `${Math.round(micros)}000` : undefined;
 }

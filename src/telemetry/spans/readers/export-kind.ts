@@ -1,4 +1,7 @@
-/** Tells exports of spans from files that have log records. */
+/**
+ * Tells exports of spans from files that have log records. A signal is OpenTelemetry's word for logs, spans or metrics,
+ * and OTLP is its format.
+ */
 
 import { membersOf, parseJson } from '#common/json';
 import { type ReadLinesOptions, readLines } from '#formats/files/read-lines';
@@ -46,7 +49,9 @@ export async function holdsLogs(file: LogFile, options: SearchOptions): Promise<
   return (await findSignals(file, options)).has('logs');
 }
 
-/** It ends at the first log record. If the deadline ends it, the file is taken to have one. */
+/**
+ * The signals in a file, up to its first log record. If the deadline ends the search, the file is taken to have logs.
+ */
 async function findSignals(file: LogFile, { signal, deadlineMs }: SearchOptions): Promise<Set<string>> {
   const signals = new Set<string>();
   const inspect = (text: string): false | undefined => {

@@ -1,4 +1,7 @@
-/** Spans whose members are named like the columns of a table of spans. */
+/**
+ * Recognizes JSON objects that are spans with members named like the columns of a table, such as `trace_id` and
+ * `end_time`. They are read as rows by table-spans.ts.
+ */
 
 import { type JsonObject, membersOf } from '#common/json';
 import { flattenFields } from '#formats/logs/fields/attributes';

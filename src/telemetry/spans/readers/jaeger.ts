@@ -1,3 +1,5 @@
+/** Reads spans in Jaeger's JSON format. A process is Jaeger's description of the service that recorded a span. */
+
 import { asString, isObject, type JsonObject, objectsIn } from '#common/json';
 import { createSpan, type ServiceName, type Span } from '../span.ts';
 import { noAttributes, peerOf, readAttributes, readMicros } from './span-fields.ts';

@@ -1,3 +1,8 @@
+/**
+ * Pairs the sends and receives that structured log records report, by message id, so that lost, duplicated and slow
+ * messages can be found.
+ */
+
 import { asString } from '#common/json';
 import type { LogEvent } from '#formats/logs/event';
 

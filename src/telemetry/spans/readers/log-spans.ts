@@ -1,3 +1,9 @@
+/**
+ * Builds spans from log records that have trace ids, for the traces that have no exported spans.
+ *
+ * A span is one timed operation in a trace.
+ */
+
 import { asNumber, asString } from '#common/json';
 import { parseDurationMs } from '#common/quantity';
 import { createSpan, normalizeId, type Span, type TraceRecord } from '../span.ts';

@@ -1,3 +1,7 @@
+/**
+ * Reads spans in the JSON form of OTLP, the OpenTelemetry format. A resource describes the process that recorded them.
+ */
+
 import { decodeBase64Id } from '#common/base64';
 import { memoizeWeakly } from '#common/collections';
 import { asNumber, asString, isObject, type JsonObject, membersOf, objectsIn } from '#common/json';
@@ -42,6 +46,7 @@ export function readOtlpSpan(value: JsonObject, onUnit: (unit: string) => void):
   const known = readAttributes(value.attributes);
   const resource = readResource(value.resource);
   const status = membersOf(value.status);
+  // OTLP's status codes are 0 for unset, 1 for ok and 2 for error.
   const failed = hasStatus(status.code, 2, 'error');
   const message = failed ? (asString(status.message) ?? known.message) : known.message;
   const links = readLinks(value.links, traceId);
@@ -72,7 +77,7 @@ const namesOf = memoizeWeakly(({ attributes }: JsonObject): ServiceName[] => {
   if (service === undefined) return [];
   const kind = DECLARED_PLACES[hostRank]?.kind;
   const instance = kind === 'pod' || kind === 'instance' ? host : undefined;
-  // The SDKs' default is the same for all programs of a language.
+  // `unknown_service`, the SDKs' default, is the same for all programs of a language, so the instance's name is used.
   const name = service.startsWith('unknown_service') ? workloadOf(instance ?? service) : service;
   return [{ service: name, host, attributes }];
 });

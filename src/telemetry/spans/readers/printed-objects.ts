@@ -69,7 +69,7 @@ function inspectedToJson(text: string): string {
       while (end < text.length && text[end] !== token) end += text[end] === '\\' ? 2 : 1;
       const string = JSON.stringify(text.slice(TOKEN.lastIndex, end).replace(/\\./g, unescapeCharacter));
       TOKEN.lastIndex = end + 1;
-      // A string of several lines is printed as their sum.
+      // `util.inspect` prints a string of several lines as pieces joined by `+`.
       parts.push(parts.at(-1) === '+' ? parts.splice(-2)[0]?.slice(0, -1) + string.slice(1) : string);
     } else if (token === '=>') parts.push(':');
     else if (/^[{}[\]:,+]$/.test(token)) parts.push(token);

@@ -1,3 +1,9 @@
+/**
+ * Reads one file of spans in any format, by passing its text to the right splitter and each span to its reader. A
+ * layout is the way in which a file holds its spans (span-layout.ts). An envelope is the JSON object around a list of
+ * spans, which may name their service.
+ */
+
 import { increment } from '#common/counting';
 import { asString, isObject, type JsonObject, membersOf } from '#common/json';
 import { counted } from '#common/plural';
@@ -38,11 +44,11 @@ export interface SpanFileReport {
   /** Whether some documents are log records, which this reader leaves to the log reader. */
   hasLogs: boolean;
   hasMetrics?: boolean;
-  /** Whether it was understood even if it adds no span, as a copy of another file does not. */
+  /** Whether the file was understood even if it adds no span, as with a copy of another file. */
   isRead?: boolean;
   /** Whether some of the file could not be read. */
   isDamaged?: boolean;
-  /** The pages of a longer list that it holds. */
+  /** The pages of a longer list from Langfuse that the file holds. */
   pages?: ListPage[];
   warnings: string[];
 }

@@ -1,4 +1,7 @@
-/** The attributes and events of a span, in any format. The analysis does not keep them. */
+/**
+ * Reads and masks the attributes and events of a span in any format, for showing that span in an answer. The analysis
+ * does not keep them, so they are read from the span's JSON when needed.
+ */
 
 import { asNumber, asString, isObject, type JsonObject, membersOf, objectsIn } from '#common/json';
 import { isSecretField, maskArguments } from '#common/safety/mask-secrets';
@@ -132,7 +135,8 @@ export function mask([key, value]: Pair): Attribute {
   const shownKey = quoteLine(key, MAX_KEY_CHARS);
   const name = shownKey.slice(shownKey.lastIndexOf('.') + 1);
   if (isSecretField(shownKey, value) || isSecretField(name, value)) return [shownKey, REDACTED];
-  // On its own too, because the name in front may hide how the value starts.
+  // On its own too, because the name in front may hide how the value starts. The intermediate limits are wider, so that
+  // only the last step cuts what is shown.
   const line = quoteLine(`${name}: ${quoteLine(value, 2 * MAX_VALUE_CHARS)}`, 3 * MAX_VALUE_CHARS);
   const shown = line.startsWith(`${name}:`) ? line.slice(name.length + 2) : REDACTED;
   return [shownKey, truncateText(shown, MAX_VALUE_CHARS)];

@@ -1,3 +1,9 @@
+/**
+ * Reads the fields that all span formats share: attributes, kinds and timestamps. The same fact has different attribute
+ * names in OpenTelemetry's old and current conventions and in OpenTracing. The peer of a span is the service or address
+ * that it calls.
+ */
+
 import { asNumber, asString, isObject, type JsonObject } from '#common/json';
 import { DECLARED_PLACES } from '#common/writer-keys';
 import type { Attribute, AttributeTable } from '../../requests/attributes.ts';
@@ -13,11 +19,14 @@ interface KnownAttributes {
   error: boolean;
   message: string | undefined;
   peer: string | undefined;
-  /** The kind of database or broker that it calls. */
+  /** The kind of database or broker that the span calls. */
   software: string | undefined;
   /** The server of the call, by the current conventions; by the old ones the far and the near end. */
   addresses: Partial<Record<`${CallEnd}${'Host' | 'Port'}` | 'url', string | undefined>>;
-  /** The most specific place where it ran, and the position of its key. Generated ids come after all names, that of a host first. */
+  /**
+   * The most specific place where the span ran, such as a pod or a host, and the rank of its attribute; lower is
+   * better. Generated ids rank after all names and in reverse order, so that a host's id comes first among them.
+   */
   host: string | undefined;
   hostRank: number;
   service: string | undefined;
@@ -223,6 +232,7 @@ export function readMicros(
 
 /** Converts nanoseconds to integer microseconds, exactly if they are given as a string. NaN if absent. */
 export function nanosToMicros(value: unknown): number {
+  // Nanoseconds since the epoch have 19 digits, and a double holds only 15 exactly, so the last three are cut as text.
   if (typeof value === 'string' && value.length > 15 && value.length < 20) {
     const micros = Number(value.slice(0, -3));
     if (micros > 0) return micros;

@@ -1,3 +1,8 @@
+/**
+ * Detects whether and how a file holds spans, and tells spans from log records that merely carry trace ids. A document
+ * is a top-level JSON value. The probe is the reading of a file's start. OTLP is the OpenTelemetry format.
+ */
+
 import { asNumber, isObject, type JsonObject, membersOf, objectsIn } from '#common/json';
 import { readText } from '#formats/files/read-bytes';
 import type { LogEvent, LogFile } from '#formats/logs/event';

@@ -1,3 +1,8 @@
+/**
+ * Streams the spans out of JSON that may be too large to parse whole. The envelope is the JSON around a list of spans,
+ * which may name their service. A resource is OpenTelemetry's description of the process that recorded some spans.
+ */
+
 import { isObject, type JsonObject, parseJson } from '#common/json';
 import { JsonReader } from '#formats/json/reader';
 import { parseWord } from '#formats/json/scan';
@@ -19,14 +24,14 @@ interface SplitReceiver {
 interface OpenValue {
   readonly parent: OpenValue | undefined;
   readonly key: string;
-  /** Its members so far, without the spans. */
+  /** The value's members so far, without the spans. */
   readonly content: JsonObject | unknown[];
   readonly isSpanList: boolean;
   /** Whether any of the enclosing parts is an object. */
   readonly isInObject: boolean;
   /** From the receiver, which is notified of documents and of objects in arrays. */
   readonly mark: number | undefined;
-  /** The size of the envelope before it. */
+  /** The size of the envelope before this value. */
   readonly charsBefore: number;
   hasSpans: boolean;
   isValid: boolean;
@@ -37,7 +42,9 @@ const MAX_ELEMENT_BYTES = 8 * 1024 * 1024;
 /** A document with more text around its spans is not a trace export. */
 const MAX_ENVELOPE_CHARS = 64 * 1024 * 1024;
 const SPAN_LISTS = new Set(['spans', 'observations', 'traceEvents']);
-/** The characters of the resources that are parsed only once: of each, and of all. That is thousands of pods. */
+/**
+ * Repeated resources are cached, up to this many characters each and in total. That is enough for thousands of pods.
+ */
 const KEPT_RESOURCES = { chars: 8_192, allChars: 8 * 1024 * 1024 };
 
 /**
@@ -180,7 +187,7 @@ export class SpanSplitter implements JsonVisitor<OpenValue> {
   }
 }
 
-/** A span is not given up for a flaw in one attribute. */
+/** Parses a value, and repairs it if necessary, so that a flaw in one attribute does not lose the span. */
 function parseValue(text: string): unknown {
   if (!text.startsWith('{')) return parseWord(text);
   const exact = quoteLongIds(text);

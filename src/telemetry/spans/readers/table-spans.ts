@@ -1,4 +1,7 @@
-/** Converts the rows of a table of spans to OTLP spans that have their own `resource`. */
+/**
+ * Converts the rows of a table of spans, such as a CSV export, to spans in OTLP, the OpenTelemetry format. Each span
+ * gets its own `resource`, which names its service.
+ */
 
 import { isObject, type JsonObject, parseJson } from '#common/json';
 import { counted } from '#common/plural';
@@ -92,7 +95,7 @@ export class TableSpans {
       cell('service') ||
       resource['service.name'] ||
       workloadOf(String(resource['k8s.pod.name'] ?? UNKNOWN_SERVICE));
-    // OTLP's codes end at 2, which is an error in gRPC too.
+    // OTLP's codes end at 2, which is an error in gRPC too. A higher code is gRPC's if below 100, and otherwise HTTP's.
     const code = Number(cell('status'));
     if (code > 2) attributes[code < 100 ? 'rpc.grpc.status_code' : 'http.response.status_code'] ??= code;
     const isFlag = /^(?:true|1|yes)$/i.test(cell('error'));
@@ -141,9 +144,11 @@ export class TableSpans {
     return Math.round((ms ?? (this.#times.readAt(text, 0) ? this.#times.ms : Number.NaN)) * 1000);
   }
 
-  /** The precision of the first start time, since Jaeger and Zipkin count both in microseconds. */
+  /** Takes durations to have the precision of the first start time, since Jaeger and Zipkin count both in one unit. */
   #guessUnit(start: string, names: readonly string[]): string {
     if (this.#guessedUnit !== undefined) return this.#guessedUnit;
+    // The digits after the second. Seconds since the epoch have a logarithm of about 9.2, so milliseconds give 2.7,
+    // microseconds 5.7 and nanoseconds 8.7.
     const digits = /:\d\d[.,](\d{1,9})/.exec(start)?.[1]?.length ?? Math.log10(Number(start)) - 9.5;
     if (digits > 6 && CLICKHOUSE_COLUMNS.every((name) => names.includes(name))) return 'nanoseconds';
     this.#guessedUnit = digits > 6 ? 'nanoseconds' : digits > 3 ? 'microseconds' : 'milliseconds';

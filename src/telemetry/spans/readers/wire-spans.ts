@@ -1,4 +1,8 @@
-/** Turns the messages that the taps of a recording delivered into spans. */
+/**
+ * Turns recorded messages between services into spans. A tap is a proxy that logs each message that it forwards, a
+ * "message on the wire". A fold is a group of routine messages between replicas, such as heartbeats, or those that an
+ * injected partition stopped (table/replica-traffic.ts).
+ */
 
 import { maxBy } from '#common/collections';
 import { hashText } from '#common/hash';
@@ -13,7 +17,7 @@ import type { SpanStore } from '../span-store.ts';
 
 /** Further messages are only counted. */
 const MAX_MESSAGES = 500_000;
-/** No diagram has room for more. */
+/** The most messages that are kept for a sequence diagram. No diagram has room for more. */
 const MAX_DRAWN = 1_000;
 const MAX_WORDS_CHARS = 120;
 /** A request is looked for among this many of the messages that wait for a reply, and a parent among as many calls. */
@@ -32,7 +36,7 @@ interface Call {
   readonly endUs: number;
   readonly isAnswered: boolean;
   readonly isCut: boolean;
-  /** Whether its words show that it expects a reply. */
+  /** Whether the message's text shows that it expects a reply. */
   readonly isRequest: boolean;
   /** The words of a reply that failed. */
   readonly error: string | undefined;
@@ -40,7 +44,7 @@ interface Call {
 }
 
 export class WireSpans {
-  /** All messages, and the first of them. One of these stands for its whole fold. */
+  /** The number of all messages. `first` has the earliest ones, with a single message for each fold. */
   count = 0;
   readonly first: (WireMessage & { timeMs: number; fold: MessageFold | undefined })[] = [];
   readonly #drawn = new Set<MessageFold>();
@@ -102,7 +106,7 @@ export class WireSpans {
     const all = this.#calls.concat(
       waiting.map((call) => (answered.has(keyOf(call)) ? { ...call, isRequest: true } : call)),
     );
-    // The failures of an operation need its other calls, or all would seem to fail.
+    // An operation with failures keeps its folded calls, or else all of its calls would seem to fail.
     const failing = new Set(all.filter(({ error, fold }) => error !== undefined && !fold).map(keyOf));
     const unfolded = all.filter(
       (call) => !call.fold || (!call.fold.isPartitioned && failing.has(keyOf(call))),
@@ -155,7 +159,7 @@ function tracedTest(store: SpanStore, calls: readonly Call[]): (call: Call) => b
 /** The sender's span, and the receiver's unless the message was cut on its way there or is a request without a reply. */
 function spansOf(call: Call, traceId: string, parentId: string | undefined): Span[] {
   const { id, from, to, operation, startUs, endUs, isAnswered, isCut, isRequest, error } = call;
-  // An injected cut is an error only where a request is known to have failed of it.
+  // An injected cut is an error only where a request is known to have failed because of it.
   const outcome = { error: error !== undefined, message: error };
   const common = { ...outcome, operation, startUs, durationUs: endUs - startUs, fromLog: true };
   const sent = createSpan(traceId, `${id}1`, {

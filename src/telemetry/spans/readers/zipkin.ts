@@ -1,3 +1,5 @@
+/** Reads spans in Zipkin's JSON formats, versions 1 and 2. */
+
 import { asNumber, asString, isObject, type JsonObject, membersOf, objectsIn } from '#common/json';
 import { createSpan, type Span, type SpanKind } from '../span.ts';
 import { parseSpanKind, peerOf, readAttributes, readMicros } from './span-fields.ts';

@@ -1,4 +1,7 @@
-/** Finds the lines in which the OpenTelemetry Collector printed spans and metrics. They are data, and no log. */
+/**
+ * Finds the lines in which the OpenTelemetry Collector printed spans and metrics, so that they are not analyzed as log
+ * records. A batch is the lines that the Collector prints for one export.
+ */
 
 import { findTimestamp } from '#formats/logs/parsers/text/timestamps';
 import { BATCH_END, FIELD, HEADING, messageOf } from '../../spans/readers/collector-spans.ts';

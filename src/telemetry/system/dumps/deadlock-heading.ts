@@ -1,4 +1,7 @@
-/** Tools print the heading of their section on deadlocks whether or not it has content. The stacks show a cycle if there is one. */
+/**
+ * Recognizes the heading of a thread dump's section on deadlocks. Tools print that heading even if the section is
+ * empty, so it must not count as a report of a deadlock. A real deadlock shows in the stacks.
+ */
 
 const MAX_CHARS = 200;
 const DEADLOCK = /dead[ -]?lock(?:s|ed)?/gi;

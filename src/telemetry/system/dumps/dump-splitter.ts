@@ -1,4 +1,7 @@
-/** Tells the lines of dumps from those of the log around and between them. */
+/**
+ * Tells the lines of dumps from the lines of the log around and between them. A dump lists the threads, goroutines or
+ * database sessions of a process at one moment. The stacks in a crash report are not a dump, and stay in the log.
+ */
 
 import { stripVTControlCharacters } from 'node:util';
 import type { ObjectPlace } from '#formats/objects/api-object';
@@ -21,7 +24,7 @@ const ASLEEP = 'fatal error: all goroutines are asleep';
 /** The stacks that follow these lines are part of a crash report. */
 const CRASH =
   /^(?:panic: (?!test timed out)|fatal error: |Fatal Python error: |Windows fatal exception: |SIG(?:SEGV|BUS|ILL|FPE|TRAP|SYS): )/;
-/** Between that line and the goroutines, Go prints any amount of its own stack and of memory. */
+/** Between the first line of a crash and the goroutines, Go prints any amount of its own stack and of memory. */
 const CRASH_DETAIL = /^(?:\s|0x[\da-f]{8}|\S{1,500}\([^()]{0,1000}\)$)/;
 /** With `GOTRACEBACK=crash`, Go signals each of its threads, and prints the stacks again below this many lines. */
 const SIGNAL_LINES = 3;
@@ -48,7 +51,7 @@ interface Stream {
   gap: number;
   /** The line that says why the runtime prints its stacks. */
   reason?: ObjectPlace | undefined;
-  /** The headings about deadlocks since the last other line, while no dump is open. One may follow them. */
+  /** The headings about deadlocks since the last other line, while no dump is open. A dump may follow them. */
   readonly headings: number[];
   /** A line that holds only a time, as those above Java's dumps do. */
   dated?: { line: number; timeMs?: number; localMs?: number };
@@ -56,7 +59,7 @@ interface Stream {
 
 export class DumpSplitter {
   readonly dumps: Dump[] = [];
-  /** The numbers of the lines that belong to them. */
+  /** The numbers of the lines that belong to the dumps. */
   readonly lines = new Set<number>();
   /** Whether the file has anything else. */
   hasLog = false;

@@ -1,10 +1,13 @@
-/** What all kinds of dumps are read into: threads, goroutines or sessions, and what each waits for. */
+/**
+ * The model that all kinds of dumps are read into. A dump lists the threads, goroutines or database sessions of a
+ * process at one moment, with what each waits for. `Thread` stands for all three.
+ */
 
 import type { ObjectPlace } from '#formats/objects/api-object';
 
 /**
- * `blocked`: it waits for a lock, a permit or a pooled connection. `waiting`: for anything else, such as a reply.
- * `idle`: for work, or outside the application's code. `unknown`: the dump does not tell.
+ * `blocked`: the thread waits for a lock, a permit or a pooled connection. `waiting`: it waits for anything else, such
+ * as a reply. `idle`: it waits for work, or outside the application's code. `unknown`: the dump does not tell.
  */
 type ThreadState = 'blocked' | 'waiting' | 'running' | 'idle in transaction' | 'idle' | 'unknown';
 
@@ -24,7 +27,7 @@ export interface Thread {
   /** The innermost first. */
   readonly frames: Frame[];
   state: ThreadState;
-  /** What it waits for: `a mutex`. */
+  /** What the thread waits for: `a mutex`. */
   awaits?: string | undefined;
   /** The identity of that lock, and the threads that the dump names as being in its way. */
   lock?: string | undefined;
@@ -56,9 +59,9 @@ export interface Dump {
   /** The container or host in the prefix of its lines, and the time there. */
   readonly label: string | undefined;
   readonly timeMs: number | undefined;
-  /** The time that HotSpot prints above it, which has no zone, read as if it were UTC. */
+  /** The time that HotSpot prints above the dump, which has no zone, read as if it were UTC. */
   readonly localMs: number | undefined;
-  /** Why it may lack threads, as a predicate: `is cut off`. */
+  /** Why the dump may lack threads, as a predicate: `is cut off`. */
   readonly flaw?: string;
   /** The line in which the runtime says that no thread can go on. */
   readonly deadlock: ObjectPlace | undefined;
@@ -75,7 +78,7 @@ export function applyRules(thread: Thread, rules: readonly WaitRule[]): boolean 
   return rule !== undefined;
 }
 
-/** The frames above the application's code. */
+/** The library frames that the application's code called, innermost first. At least the top frame is included. */
 function callsOf({ frames }: Thread): string[] {
   const applicationFrame = frames.findIndex(({ isApplication }) => isApplication);
   return frames
@@ -87,7 +90,10 @@ function callsOf({ frames }: Thread): string[] {
 const NEXT_TASK = /ThreadPoolExecutor\.getTask |\.idleJobPoll /;
 const NEXT_CONNECTION = /(?:^|\.)accept /i;
 
-/** A stack does not tell whether the application's code waits for work or for something that never comes. */
+/**
+ * Makes an idle thread `waiting` if it has application frames, since it may wait for something that never comes. A
+ * thread that waits for its pool's next task or for a connection stays idle.
+ */
 export function markWaitInApplication(thread: Thread): void {
   const { state, frames } = thread;
   if (state !== 'idle' || !frames.some(({ isApplication }) => isApplication)) return;

@@ -20,10 +20,10 @@ const RULES: readonly WaitRule[] = [
   [/\.(?:wait|park|parkNanos|waitForReferencePendingList|takeVirtualThreadListToUnblock) /, 'idle'],
 ];
 
-/** Each fact is about the thread that was added last. */
+/** `setState`, `addFrame` and `addLock` apply to the thread that was added last. */
 export class JavaThreads {
   readonly all: Thread[] = [];
-  /** By the identity of a lock. */
+  /** The thread that holds each lock, by the lock's identity. */
   readonly owners = new Map<string, Thread>();
   /** `wait()` releases a monitor that the frames below still list as locked. */
   #released: string | undefined;
@@ -65,7 +65,7 @@ export class JavaThreads {
     else if (lock !== this.#released) this.owners.set(lock, thread);
   }
 
-  /** Empty if none has a frame. */
+  /** The threads with their states. Empty if no thread has a frame. */
   finish(): Thread[] {
     for (const thread of this.all) {
       const [top] = thread.frames;

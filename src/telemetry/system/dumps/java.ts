@@ -9,14 +9,14 @@ import { JavaThreads } from './java-threads.ts';
 const BANNER = 'Full thread dump ';
 /** Some servers put the request's URL or statement into the name. */
 const HEADER = /^"(.{0,20000}?)"( (?:#\d|daemon |prio=|os_prio=|Id=\d|- Thread t@).{0,21000})?$/;
-/** That of `Thread.dump_to_file`, which has states since Java 25. */
+/** The thread header of `Thread.dump_to_file`, which has states since Java 25. */
 const NUMBERED_HEADER = /^#(\d{1,19}) "(.{0,20000})"(?: virtual)?(?: ([A-Z_]{3,13}) \S{20,40})?$/;
 const ID = / (?:tid=|t@|Id=)(\w{1,20})/;
 /** The rest of the header that `ThreadInfo.toString` prints: the state, the lock and its owner. */
 const THREAD_INFO =
   / Id=\d{1,19} (?:in )?([A-Z_]{3,13})(?: on (?:lock=)?(\S{1,500})(?: owned by ".{0,20000}" Id=(\d{1,19}))?)?/;
 const STATE = /^java\.lang\.Thread\.State: ([A-Z_]{1,20})/;
-/** Without a verb, it is a row of "Locked ownable synchronizers". */
+/** A line about a lock. Without a verb, the line is a row of "Locked ownable synchronizers". */
 const LOCK = /^- ([a-z ()-]{0,40})<([^<>]{1,500})>/;
 /** The report of a deadlock names the owners of locks that the stacks do not show. */
 const REPORTED = /^(which is held by )?"(.{0,20000})":?$/;
@@ -28,7 +28,10 @@ const OTHER_OF_JMX =
 const RULE = /^[=-]{3,80}$/;
 const HEAP =
   /^(?:Heap$|[\w -]{1,30} total (?:reserved )?\d{1,12}K|(?:eden|from|to|the|object|class) {1,4}space |region size \d|Metaspace |ZHeap )/;
-/** A carrier at work, and the helpers that the runtime starts only for virtual threads. */
+/**
+ * Signs of virtual threads: a carrier, which is a thread that runs one, or a helper that the runtime starts only for
+ * them.
+ */
 const VIRTUAL =
   /^(?:Carrying virtual|"VirtualThread-un(?:parker|blocker)|at \S{0,80}jdk\.internal\.vm\.Continuation\.run\()/;
 /** Until Java 24 there may be no helper, and an idle carrier looks like a worker of any other such pool. */

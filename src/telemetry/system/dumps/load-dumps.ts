@@ -1,4 +1,7 @@
-/** Finds the dumps among some files and inside them, and keeps their lines out of the logs. */
+/**
+ * Finds the dumps among some files and inside them, and keeps their lines out of the logs. A dump lists the threads,
+ * goroutines or database sessions of a process at one moment.
+ */
 
 import { counted } from '#common/plural';
 import type { RunContext } from '#common/run-context';
@@ -56,7 +59,7 @@ export async function loadDumps(
 ): Promise<LoadedDumps> {
   const loaded: LoadedDumps = { dumps: [], logs: [], aside: [], lines: 0, warnings: [], gaps: [] };
   const { signal, deadlineMs = Infinity } = context;
-  // The logs keep most of the time.
+  // The search gets a quarter of the remaining time, which leaves the rest for reading the logs.
   const options = { deadlineMs: (3 * performance.now() + deadlineMs) / 4, ...(signal && { signal }) };
   let [cut, late] = [0, 0];
   for (const file of files) {

@@ -1,4 +1,7 @@
-/** Reads `pg_stat_activity` as `psql` prints it (aligned, unaligned or expanded) or as CSV. */
+/**
+ * Reads `pg_stat_activity` as `psql` prints it (aligned, unaligned or expanded) or as CSV. Each row is a database
+ * session, which becomes a `Thread` (dump.ts), so that lock waits are analyzed as in a thread dump.
+ */
 
 import type { ObjectPlace } from '#formats/objects/api-object';
 import { opensCell, splitValues } from '#formats/tables/cells';
@@ -115,6 +118,7 @@ function continueQuery(row: SessionRow | undefined, more = ''): void {
 
 function sessionsOf(rows: readonly SessionRow[]): Thread[] {
   const startOf = (row: SessionRow | undefined): number => Date.parse(row?.cells.get('query_start') ?? '');
+  // The query that took the snapshot is among the rows, and its start is the time of the snapshot.
   const nowMs = startOf(
     rows.find(
       ({ cells }) => cells.get('state') === 'active' && cells.get('query')?.includes('pg_stat_activity'),

@@ -1,4 +1,7 @@
-/** The hosts that pods are configured to call, from their environment. */
+/**
+ * Finds the hosts that Kubernetes pods are configured to call, from their environment variables. A workload is a
+ * Deployment, StatefulSet or DaemonSet, and a revision is the pods with the same direct owner.
+ */
 
 import { decodeBase64Text } from '#common/base64';
 import { firstOfEach, memoizeWeakly } from '#common/collections';
@@ -16,7 +19,7 @@ export interface ServiceCall {
   readonly port: number | undefined;
   /** The Service that the host would be. Undefined for an address and for a name outside the cluster. */
   readonly target: { name: string; namespace: string | undefined } | undefined;
-  /** The object that has the value. Nothing may be shown of a Secret's. */
+  /** The object that has the value. If that is a Secret, the value must never be shown. */
   readonly origin: ApiObject;
 }
 

@@ -1,4 +1,8 @@
-/** Keeps apart the objects of several clusters that were saved side by side, each in its own folder. */
+/**
+ * Keeps apart the objects of several clusters that were saved side by side, each in its own folder. A printing is one
+ * appearance of an object in a file, and its form is the kind of output, such as a table or the API's JSON. A `Unit` is
+ * a systemd unit.
+ */
 
 import { memoize } from '#common/collections';
 import type { ApiObject } from '#formats/objects/api-object';
@@ -9,7 +13,7 @@ const fileOf = ({ excerpts }: ApiObject): string => excerpts[0]?.file ?? '';
 /** Appends the folder of a file's cluster to names: `shop.eu`, `node-1.eu`. With one cluster, nothing changes. */
 export class ClusterFolders {
   readonly #folders: ReadonlySet<string>;
-  /** The names outside namespaces that several clusters use. Others stay as logs have them. */
+  /** The names of objects without a namespace that several clusters use. Other names stay as the logs have them. */
   readonly #shared: ReadonlySet<string | undefined>;
 
   /** @param namesakes the printings of each kind, namespace and name */
@@ -63,11 +67,14 @@ function foldersOf(file: string): string[] {
   return parts.slice(1).map((_, i) => parts.slice(0, i + 1).join('/'));
 }
 
-/** The folders at which the paths of different objects with one name part, unless they also share a uid. */
+/**
+ * The folders that hold separate clusters: where the paths of two different objects with the same name diverge. Folders
+ * that have an object with the same uid are one cluster.
+ */
 function findFolders(namesakes: readonly (readonly ApiObject[])[]): Set<string> {
   const [apart, joined] = [new Set<string>(), new Set<string>()];
   for (const printings of namesakes) {
-    // Comparing each with the last one of each form takes linear time.
+    // Each printing is compared only with the last one of each form, which takes linear time.
     const last = new Map<string, ApiObject>();
     for (const printing of printings.filter(({ kind, form }) => kind !== 'Unit' && form !== 'manifest')) {
       for (const other of last.values()) {

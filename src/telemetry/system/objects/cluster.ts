@@ -1,4 +1,11 @@
-/** The objects of a snapshot as one state: each once, keyed by namespace, with the relations between them. */
+/**
+ * Merges the objects of a snapshot into one state of a cluster: each object once, with its owner, pods and events.
+ *
+ * A snapshot is the saved output of commands such as `kubectl get`. A printing is one appearance of an object in that
+ * output, and its form is the kind of output, such as a table, `describe` or the API's JSON. A manifest says what is
+ * intended, and the other forms say what was observed. A listing is a list of the objects of one kind. A `Unit` is a
+ * systemd unit.
+ */
 
 import { maxBy, memoize, soleItem, tally } from '#common/collections';
 import {
@@ -166,7 +173,10 @@ export class Cluster {
     return all.filter(({ last, lastMs = Infinity }) => lastMs >= fromMs || (last && 'agoMs' in last));
   }
 
-  /** A pod that was restored or mirrored started before it was created. */
+  /**
+   * When an object was created: the earlier of its two dates, since a restored or mirrored pod started before its
+   * creation.
+   */
   createdMs({ metadata, status, ageMs }: ApiObject): number | undefined {
     const dates = [metadata.creationTimestamp, status?.startTime].flatMap((date) => timeOf(date) ?? []);
     return dates.length > 0
@@ -179,7 +189,10 @@ export class Cluster {
     return namespace && (this.#namesakes.get(`${kind}/${name}`) ?? 0) > 1 ? `${name}.${namespace}` : name;
   }
 
-  /** The workload at the top of an object's owners, or the object itself. One that was not read has only a name. */
+  /**
+   * The workload at the top of an object's owners, or the object itself. An owner that is not in the input has only a
+   * name.
+   */
   readonly ownerOf = memoize((object: ApiObject): ApiObject => {
     let top = object;
     // Kubernetes has at most two levels above a pod, and the limit ends a cycle.

@@ -1,3 +1,10 @@
+/**
+ * Fills the map of a system from the objects of a cluster: Kubernetes objects and Docker containers. A workload is the
+ * Deployment or other object that owns some pods.
+ *
+ * The map (`SystemMap`) lists the components of the system, their addresses and the calls between them.
+ */
+
 import { distinct, soleItem } from '#common/collections';
 import type { ApiObject } from '#formats/objects/api-object';
 import { isAddress } from '../address.ts';

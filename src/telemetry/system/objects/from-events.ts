@@ -1,4 +1,4 @@
-/** Infers the state of objects that only their events show, from the last event that changes it. */
+/** Infers the state of Kubernetes objects that appear only in events, from the last event that changes the state. */
 
 import type { ApiObject, ApiShape, ContainerStatus, ObjectEvent } from '#formats/objects/api-object';
 import { isNamespaced } from '#formats/objects/kinds';

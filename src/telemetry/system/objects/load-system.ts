@@ -1,4 +1,9 @@
-/** Reads the state among some files, and starts the map of their system from it. */
+/**
+ * Reads the state among some files, and starts the map of their system from it. State is a listing of cluster objects,
+ * such as the output of `kubectl get`.
+ *
+ * The map (`SystemMap`) lists the components of the system, their addresses and the calls between them.
+ */
 
 import { counted } from '#common/plural';
 import type { RunContext } from '#common/run-context';
@@ -70,7 +75,7 @@ export async function loadSystem(
     cluster.objects.length > 0 ? written.filter((file) => isOtherOutput(file, map)) : [],
   );
   const readyMsOf = firstReadyTimes(cluster, map);
-  // If the state knows of no restart, it is older than the previous log.
+  // A `previous` log is set aside only if the state shows a restart. Otherwise the state is older than that log.
   const restarted = new Set(
     cluster.pods
       .filter((pod) => statusesOf(pod).some(({ restartCount }) => restartCount))

@@ -1,4 +1,7 @@
-/** What the status of a pod or a workload means. */
+/**
+ * Interprets the status of Kubernetes pods and workloads: whether they are ready, down or still starting. A workload is
+ * the Deployment or other object that owns some pods.
+ */
 
 import { memoize, memoizeWeakly } from '#common/collections';
 import {
@@ -116,9 +119,11 @@ export function readyByMs(pod: ApiObject, cluster: Cluster): number | undefined 
 function firstReadyMs(pod: ApiObject, cluster: Cluster): number | undefined {
   const [createdMs, byMs] = [cluster.createdMs(pod), readyByMs(pod, cluster)];
   if (!isReady(pod) || createdMs === undefined || byMs === undefined) return undefined;
+  // Without a stated time, the pod is taken to have become ready halfway through the time allowed.
   const readyMs =
     timeOf(conditionOf(pod, 'Ready')?.lastTransitionTime) ??
     Math.min(byMs - READY_MS / 2, cluster.clock.nowMs);
+  // A pod that has restarted must have stayed ready for two minutes, or it may be between two crashes.
   const isSettled =
     statusesOf(pod).every(({ restartCount }) => !restartCount) ||
     cluster.clock.nowMs - readyMs > READY_MS * 2;

@@ -1,4 +1,7 @@
-/** Finds out from its content when a snapshot was taken. The time of a file is lost when it is copied. */
+/**
+ * Finds out from its content when a snapshot was taken. The time of a file is lost when it is copied. A snapshot is the
+ * saved output of commands such as `kubectl get`, which often gives ages (`5m`) in place of dates.
+ */
 
 import { type ApiObject, type Snapshot, timeOf } from '#formats/objects/api-object';
 

@@ -1,4 +1,8 @@
-/** How much each stream of a table holds, and when. */
+/**
+ * Counts the records of each stream and finds their period, which helps to decide which streams are one process.
+ *
+ * A stream is the records of one file that name the same writer.
+ */
 
 import type { Table } from '../table.ts';
 
@@ -10,7 +14,9 @@ export interface Activity {
 }
 
 export interface StreamActivity extends Activity {
-  /** Whether it holds only the state of a cluster and its events. Its label then says what they are about. */
+  /**
+   * Whether the stream holds only the state of a cluster and its events. Its node then is their subject, not a writer.
+   */
   isState: boolean;
 }
 
@@ -51,7 +57,7 @@ export function totalActivity(parts: readonly Activity[]): Activity {
   return total;
 }
 
-/** Whether each one starts only when the one before it has ended. False if one has no times. */
+/** Whether each activity starts only when the previous one has ended. False if any activity has no times. */
 export function areSuccessive(activities: readonly Activity[]): boolean {
   if (!activities.every(({ firstMs }) => Number.isFinite(firstMs))) return false;
   const sorted = activities.toSorted((a, b) => a.firstMs - b.firstMs);

@@ -1,4 +1,10 @@
-/** Splits files that hold several logs one after another, as `cat *.log` and `kubectl logs -l` write them. */
+/**
+ * Splits files that hold several logs one after another, as `cat *.log` and `kubectl logs -l` write them. A new log
+ * shows as a step back in time to about the file's first time. Each such log gets its own streams, so that it can have
+ * its own node name.
+ *
+ * A stream is the records of one file that name the same writer.
+ */
 
 import type { Stream, Table, TableFile } from '../table.ts';
 
@@ -15,6 +21,7 @@ interface TimeStep {
   toMs: number;
 }
 
+/** A smaller step back is ordinary disorder between threads. */
 const MIN_STEP_MS = 2_000;
 /** This many records must stay behind after a step. Fewer are late lines. */
 const CONFIRMING_ROWS = 5;

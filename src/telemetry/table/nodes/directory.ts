@@ -1,4 +1,10 @@
-/** Finds nodes by any of their names, and adds them to the map of the system. */
+/**
+ * Finds nodes by any of their names, and adds them to the map of the system.
+ *
+ * A node is the process, pod or machine that wrote a log. A label is the name that records give their writer, as in a
+ * `host` field or a Compose prefix. A source (`StreamSource`) is the records of one file that name the same writer. The
+ * map (`SystemMap`) lists the components of the system, their addresses and the calls between them.
+ */
 
 import { distinct, soleItem, tally } from '#common/collections';
 import { addressInHostName, hostOf, isAddress, isNodeAddress, joinHostPort } from '../../system/address.ts';
@@ -7,7 +13,7 @@ import { baseName, isPod, workloadOf } from '../../system/names.ts';
 import { stemOf } from './file-stems.ts';
 import { type Nodes, type StreamSource, stated } from './sources.ts';
 
-/** How nodes came from others. */
+/** Which nodes were made by joining or splitting others. */
 export interface Lineage {
   /** The node of each pod that was joined with its successors. */
   pods: ReadonlyMap<string, string>;
@@ -36,9 +42,9 @@ export class Directory {
   readonly #map: SystemMap;
   /** A node's name, and the services and machines that it is part of. */
   readonly #names = new Index();
-  /** What it calls itself: labels, addresses, member ids and the pods that it was. */
+  /** What a node calls itself: labels, addresses, member ids and the names of its pods. */
   readonly #aliases = new Index();
-  /** Its files, and its name without a folder or a number. Built when first needed. */
+  /** A node's files, and its name without a folder or a number. Built when first needed. */
   #hints: Index | undefined;
 
   constructor(nodes: Nodes, { pods, machines }: Lineage, map: SystemMap) {
@@ -122,7 +128,10 @@ export class Directory {
     return this.#hints;
   }
 
-  /** Adds the aliases that only one node has, unless the map knows better, and the ports that tell co-located ones apart. */
+  /**
+   * Adds to the map each alias and each `host:port` that only one node has, unless the map already has an owner for it.
+   * The ports tell apart nodes on one machine.
+   */
   #mapAddresses(): void {
     const map = this.#map;
     const endpoints = new Index();
@@ -146,7 +155,7 @@ export class Directory {
 }
 
 function aliasesOf(node: string, sources: readonly StreamSource[]): (string | undefined)[] {
-  // A label that the node's other records outnumber by far may be a peer's.
+  // A label with fewer than half as many records as the node's largest labeled source may be a peer's name.
   const most = sources.reduce(
     (rows, source) => Math.max(rows, source.label === undefined ? 0 : source.rows),
     0,

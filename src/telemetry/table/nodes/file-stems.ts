@@ -1,4 +1,7 @@
-/** What the name of a log file says about its writer. */
+/**
+ * What the name of a log file says about its writer. The stem of a file is its name without extensions and suffixes:
+ * `web1` for `web1.stderr.log.gz`.
+ */
 
 import { posix } from 'node:path';
 import { tally } from '#common/collections';
@@ -43,7 +46,9 @@ export function stemOf(path: string): string {
   return (pod ?? DOCKER_LOG.exec(stem))?.[1] ?? stem;
 }
 
-/** The stem of each path. A role is dropped if the folder has another log of the same process. */
+/**
+ * The stem of each path. A suffix such as `-access` (`ROLE`) is dropped if the folder has another log of the process.
+ */
 export function stemsOf(paths: readonly string[]): Map<string, string> {
   const files = paths.map((path) => {
     const stem = stemOf(path);

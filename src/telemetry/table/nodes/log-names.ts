@@ -1,4 +1,9 @@
-/** Chooses between the label in a log's records and the name from its path. */
+/**
+ * Names the nodes of each log, choosing between the label in the log's records and the name from its path.
+ *
+ * A node is the process, pod or machine that wrote a log. A label is the name that records give their writer, as in a
+ * `host` field or a Compose prefix. A source (`StreamSource`) is the records of one file that name the same writer.
+ */
 
 import { memoize, soleItem, tally } from '#common/collections';
 import { cleanName } from '#common/safety/clean-text';
@@ -12,7 +17,10 @@ import { isWrapped, type Log, type LogWriter } from './writers.ts';
 /** Names that any machine may have before it is configured. */
 export const PLACEHOLDER = /^(?:localhost(?:\.localdomain)?|127\.0\.0\.1|::1|\(none\)|unknown)$/i;
 
-/** @param emptyFiles they show the layout too: `db1/repmgrd.log` belongs to db1 even if `db2/repmgrd.log` is empty */
+/**
+ * Groups the sources of all logs by the name of their node.
+ * @param emptyFiles these show the layout too: `db1/repmgrd.log` belongs to db1 even if `db2/repmgrd.log` is empty
+ */
 export function nameLogs(logs: readonly Log[], emptyFiles: readonly string[]): Nodes {
   const byPath = namesByPath(logs, emptyFiles);
   const labels = new LabelIndex(logs);
@@ -24,7 +32,8 @@ export function nameLogs(logs: readonly Log[], emptyFiles: readonly string[]): N
       log.part === undefined ? pathName : (nameOfPart(log) ?? `${pathName ?? 'log'}(${log.part})`);
     const { rows } = totalActivity(log.writers);
     const nameOf = (writer: LogWriter): string | undefined => {
-      // The few lines without a label in a merged log, such as those of Compose itself, belong to no node.
+      // The few lines without a label in a merged log, such as those of Compose itself, belong to no node. Unlabeled
+      // lines get the log's own name only if they are more than half of it.
       if (log.writers.length > 1) return writer.label ?? (writer.rows > rows / 2 ? fallback : undefined);
       return labels.isBetter(writer, log.part === undefined ? pathName : undefined) ? writer.label : fallback;
     };
@@ -65,7 +74,10 @@ class LabelIndex {
       }
   }
 
-  /** Whether the label of a log's only writer names it better than its path. Several may share a default or a host. */
+  /**
+   * Whether the label of a log's only writer is a better name than the log's path. A label that several logs have may
+   * be just a default name or a shared host.
+   */
   isBetter({ label, sources }: LogWriter, pathName: string | undefined): boolean {
     if (label === undefined) return false;
     const isUnique = this.#writers.get(label)?.length === 1;
@@ -86,7 +98,10 @@ class LabelIndex {
     );
   }
 
-  /** Whether the logs with the name of a pod or an instance are all of that one: merged, exported, or a series. */
+  /**
+   * Whether all logs with a label are from one instance: the label occurs in a merged log or an OpenTelemetry export,
+   * or the logs follow each other in time.
+   */
   readonly #isOneInstance = memoize((label: string): boolean => {
     const writers = this.#writers.get(label) ?? [];
     const isExported = writers.some(({ sources }) =>

@@ -1,4 +1,11 @@
-/** Decides once, for all tools, which node wrote each stream of a table. */
+/**
+ * Decides once, for all tools, which node wrote each stream of a table.
+ *
+ * A node is the process, pod or machine that wrote a log. A stream is the records of one file that name the same
+ * writer. A label is the name that records give their writer, as in a `host` field or a Compose prefix. A file of state
+ * is a listing of cluster objects, such as the output of `kubectl get`. The map (`SystemMap`) lists the components of
+ * the system, their addresses and the calls between them.
+ */
 
 import type { SystemMap } from '../../system/map.ts';
 import type { Table } from '../table.ts';
@@ -25,7 +32,8 @@ export interface NodeNames {
 const LOG_NAME = /\.(?:log|out|err)(?:#|$)/i;
 
 /**
- * The logs in a concatenated file get streams of their own. It can be called again when the table has more rows.
+ * Names the nodes, and gives the logs in a concatenated file streams of their own. This function can be called again
+ * when the table has more rows.
  * @param map what the objects of the system state. The nodes and their addresses are added to it.
  */
 export function nameNodes(table: Table, map: SystemMap, nodeFrom?: NodeFrom): NodeNames {

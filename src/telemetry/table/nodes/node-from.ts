@@ -1,4 +1,10 @@
-/** Names the nodes by the caller's regular expression, which is tried on each record's line and then on its path. */
+/**
+ * Names the nodes by the caller's regular expression, which is tried on each record's line and then on its path. The
+ * expression is the `node_from` argument, and its first group is the name.
+ *
+ * A node is the process, pod or machine that wrote a log. A stream is the records of one file that name the same
+ * writer.
+ */
 
 import { LRUCache } from 'lru-cache';
 import type { RE2JS } from 're2js';
@@ -14,10 +20,12 @@ import { LineMasker } from '../line-masker.ts';
 import { RecordReader } from '../record-reader.ts';
 import type { Table, TableFile } from '../table.ts';
 
+/** The largest compiled expression, since it runs on every line. */
 const MAX_INSTRUCTIONS = 5_000;
 const MAX_NAMES = 10_000;
 const MAX_NAME_CHARS = 200;
 const BATCH_ROWS = 2_048;
+/** The total length of the lines whose match is cached. */
 const MAX_SHAPE_CHARS = 16_000_000;
 
 /** @throws UserError unless it is a regular expression with a group */
@@ -37,6 +45,7 @@ export class NodeFrom {
   readonly #masker = new LineMasker();
   /** Whether the expression treats all digits alike, so that lines that differ only in digits match at one place. */
   readonly #ignoresDigits: boolean;
+  /** By line, with `0` for each digit if digits do not matter: where the first group starts and ends. */
   readonly #places = new LRUCache<string, [number, number]>({
     maxSize: MAX_SHAPE_CHARS,
     sizeCalculation: (_, shape) => shape.length + 1,

@@ -1,4 +1,10 @@
-/** Finds what each stream states about its writer, from a few of its rows. */
+/**
+ * Finds what each stream states about its writer, from a few of its rows. A statement is a line in which a process
+ * gives its own address, port, id or name, such as `listening on 10.0.0.1:80`.
+ *
+ * The table (table.ts) has a row for each log record. A stream is the records of one file that name the same writer. A
+ * form is a group of records that differ only in their variable parts, called slots: `17` in `job 17 failed`.
+ */
 
 import { memoize } from '#common/collections';
 import { MIB } from '#common/quantity';
@@ -22,7 +28,7 @@ const UNTESTED = 0;
 const STATES = 1;
 const SILENT = 2;
 
-/** The statements of the streams that have any, by index. They come from the first row of each form that has one. */
+/** By stream index, the statements found. Of each form that may have a statement, a stream's first row is read. */
 export function ownStatements(table: Table): Map<number, StatedIdentity[]> {
   const reader = new RecordReader(table);
   const found = new Map<number, StatedIdentity[]>();

@@ -1,4 +1,9 @@
-/** Names the writer of each log after the part of its path that tells it from the others. */
+/**
+ * Names the writer of each log after the part of its path that tells it from the others.
+ *
+ * A node is the process, pod or machine that wrote a log. A stem is a file's name without its extensions. A label is
+ * the name that records give their writer. The place of a log is the path of the folder or file that names its node.
+ */
 
 import { distinct, memoize, tally } from '#common/collections';
 import { baseName, isOpaqueId } from '../../system/names.ts';
@@ -14,7 +19,7 @@ export interface LogPath {
 
 interface File extends LogPath {
   stem: string;
-  /** The folders above it that may be named after a node, the outermost first. */
+  /** The folders above the file that may be named after a node, the outermost first. */
   folders: string[];
   /** Those folders as a path. */
   folder: string;
@@ -62,7 +67,7 @@ class FolderLayout {
   readonly #byStem: Map<string, File[]>;
   /** The folders that tell equally named files apart, each with those names. */
   readonly #machines = new Map<string, Set<string>>();
-  /** How many such folders each folder has. */
+  /** For each folder, how many of the folders in `#machines` are directly in it. */
   readonly #machinesIn: Map<string, number>;
 
   constructor(files: readonly File[]) {
@@ -140,8 +145,9 @@ class FolderLayout {
 }
 
 /**
- * The depth of the folder with the most different names, since there are more nodes than runs (`run-7/n1`). Of equals,
- * it is a machine's name (`node1/block-0`), or else the innermost. A number or an id is the last resort.
+ * The depth of the folder that names the node, or -1. That is the depth with the most different names, since there are
+ * usually more nodes than runs (`run-7/n1`). A name like a machine's (`node1/block-0`) gets half a point to win a tie,
+ * and otherwise the innermost folder wins. A number or an id scores only 1, as the last resort.
  */
 function namingDepth(folders: readonly string[], variety: readonly number[]): number {
   let [best, bestScore] = [-1, 0];

@@ -1,4 +1,9 @@
-/** Joins pods that replace each other, and finds the node that an event about a pod belongs to. */
+/**
+ * Joins pods that replace each other, and finds the node that an event about a pod belongs to.
+ *
+ * A node is the process, pod or machine that wrote a log. A pod's workload is its name without the generated suffix. A
+ * label is the name that records give their writer, or for a Kubernetes event the pod or machine that it is about.
+ */
 
 import { cleanName } from '#common/safety/clean-text';
 import type { SystemMap } from '../../system/map.ts';

@@ -1,4 +1,8 @@
-/** Which files are one run, and whether the two sides consist of runs at all. */
+/**
+ * Decides from their paths which files belong to one run of a system, and whether an input has several runs at all. A
+ * side is one of the two inputs of a comparison, such as the passing or the failing logs. A node is a process, pod or
+ * machine within a run.
+ */
 
 import { posix } from 'node:path';
 import { distinct } from '#common/collections';
@@ -25,8 +29,9 @@ export function isNamedAsRun(path: string): boolean {
 }
 
 /**
- * The folder of a file's run: the one that the caller gave, if there are several, or else the first below the root. A
- * side with files at its root is one run, unless they are beside the folders of runs.
+ * Returns a function that gives the folder of a file's run. If the caller gave several folders, each is a run.
+ * Otherwise each folder directly below the files' common folder is a run. If files lie in the common folder itself, the
+ * side is one run, unless a folder beside them is named like a run.
  */
 export function folderOfRun({ files, given }: SideFiles): (file: string) => string | undefined {
   const folders = given.filter((path) => files.some((file) => file.startsWith(`${path}/`)));
@@ -39,7 +44,7 @@ export function folderOfRun({ files, given }: SideFiles): (file: string) => stri
   return (file) => firstFolderOf(file) || undefined;
 }
 
-/** With its last slash. */
+/** The deepest folder that holds all the files, with its trailing slash. */
 function commonFolderOf([first = '', ...others]: readonly string[]): string {
   let folder = first.slice(0, first.lastIndexOf('/') + 1);
   while (!others.every((file) => file.startsWith(folder)))

@@ -1,4 +1,9 @@
-/** Finds the files of one input that may be separate runs of a system, such as the suites of a CI job. */
+/**
+ * Finds the files of one input that may be separate runs of a system, such as the suites of a CI job.
+ *
+ * A node is the process, pod or machine that wrote a log. A source (`StreamSource`) is the records of one file that
+ * name the same writer.
+ */
 
 import { posix } from 'node:path';
 import { distinct } from '#common/collections';
@@ -12,8 +17,8 @@ export interface Runs {
   /** The folder or the log that is the run of each stream, by its index. Streams beside the runs have none. */
   readonly byStream: ReadonlyMap<number, string>;
   /**
-   * Whether their names say that they are runs, or each ends before the next begins. What happened between them is then
-   * not in the input. Otherwise they may be the parts of one.
+   * Whether the runs are known to be separate: their names say that they are runs, or each ends before the next begins.
+   * What happened between them is then not in the input. Otherwise they may be parts of one run.
    */
   readonly areSeparate: boolean;
   readonly areFolders: boolean;
@@ -22,8 +27,8 @@ export interface Runs {
 const NO_SIDE: SideFiles = { files: [], given: [] };
 
 /**
- * The paths are read as in a comparison of two sides. There, the other side shows which folders are nodes; here, the
- * times do, since nodes run together and runs take turns.
+ * Uses the rules of run-paths.ts, which compare two inputs. With only one input, the times show which folders are nodes
+ * and which are runs: nodes run at the same time, and runs follow each other.
  */
 export function findRuns(sources: readonly StreamSource[]): Runs {
   const logOf = ({ stream: { file } }: StreamSource): string => file.log.source ?? file.log.name;
@@ -54,7 +59,10 @@ export function findRuns(sources: readonly StreamSource[]): Runs {
   return runsBy((log) => (merged.has(log) ? log : undefined), false);
 }
 
-/** Takes the folders of runs out of the paths, or each run would be one node. A run with a single log is one. */
+/**
+ * Removes the folders of runs from the paths, or else each run would be named as one node. The folders stay if all runs
+ * have just the same single log, since each run then is a node.
+ */
 export function withoutRunFolders(sources: readonly StreamSource[], runs: Runs): readonly StreamSource[] {
   if (!runs.areFolders) return sources;
   const inRuns = sources.map((source) => {

@@ -1,4 +1,9 @@
-/** Makes each server on a machine with several its own node. As one node, a running server would hide a paused one. */
+/**
+ * Makes each server on a machine with several servers its own node, the unit that the analyses treat as one process. If
+ * they were one node, the logs of a running server would hide the silence of a paused one.
+ *
+ * A source (`StreamSource`) is the records of one file that name the same writer.
+ */
 
 import { loadCatalog } from '#catalog/patterns/load-catalog';
 import { parseRegexEntry } from '#catalog/patterns/regex-entry';
@@ -35,7 +40,10 @@ function programOf({ stream, path }: StreamSource, machine: string): string {
   return stream.program ?? (folder < 0 ? '' : path.slice(folder).replaceAll(machine, ''));
 }
 
-/** The server that a program or a path is named after. `redis-cli` and `postgres_exporter` only use theirs. */
+/**
+ * The server that a program or a path is named after. Client tools such as `redis-cli` and `postgres_exporter` are not
+ * servers.
+ */
 function serverNamed(program: string): string | undefined {
   const { servers, client_tools: clientTools } = loadCatalog().products;
   for (const part of program.toLowerCase().split('/').reverse()) {

@@ -1,4 +1,10 @@
-/** Describes each stream of a table by the log that it is in and the label that its records have. */
+/**
+ * Describes each stream of a table by the log that it is in and the label that its records have. The result, a source,
+ * is what the naming of nodes works on.
+ *
+ * A stream is the records of one file that name the same writer. A label is the name that records give their writer, as
+ * in a `host` field or a Compose prefix. A node is the process, pod or machine that wrote a log.
+ */
 
 import { posix } from 'node:path';
 import { readRotation } from '#formats/files/rotation';

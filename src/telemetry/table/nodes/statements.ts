@@ -1,4 +1,7 @@
-/** Reads what a line says about its writer's own address, port, id or name. */
+/**
+ * Reads what a line says about its writer's own address, port, id or name. Such a line, like
+ * `listening on 10.0.0.1:80`, is a statement. Statements link the addresses in other logs to the process that has them.
+ */
 
 import { loadCatalog } from '#catalog/patterns/load-catalog';
 import { parseRegexEntry } from '#catalog/patterns/regex-entry';
@@ -11,7 +14,9 @@ export interface StatedIdentity {
   value: string;
 }
 
-/** Keys that can only mean the writer. `node_id` is not one: a registry logs those of others with it. */
+/**
+ * Keys that can only mean the writer. `node_id` is left out, because a registry logs the ids of other nodes under it.
+ */
 const OWN_KEY =
   /(?<![a-z\d-])(?:(?:local|my|self)[-_ .]?(?:(?:member|node|peer|server)[-_]?id|addr(?:ess)?|id|name|host)|(?:sentinel|node|server|member) id is|(?:initial[-_])?advertised?(?:[-_.](?:peer|client|rpc|http|sql))?[-_.](?:urls?|addr(?:ess)?|host|listeners)|listen[-_]peer[-_]urls?|bind[-_ ]?addr(?:ess)?|(?:re)?starting member(?= \w{1,32} in cluster)|i am|i'm|this (?:node|server|member) is)(?![a-z])/gi;
 const VALUE = /"?\s{0,3}[:= ]\s{0,3}\[?"?([^\s",;[\]]{1,80}|\[[\da-f:]{2,45}\])/iy;
@@ -19,7 +24,9 @@ const VALUE = /"?\s{0,3}[:= ]\s{0,3}\[?"?([^\s",;[\]]{1,80}|\[[\da-f:]{2,45}\])/
 const NAME = /^(?=.{0,80}\d)(?=.{0,80}[a-z])[a-z\d][\w.@-]{1,78}[a-z\d]$/;
 const HAS_IPV4 = /\d\.\d{1,3}\.\d{1,3}\.\d/;
 const HAS_PORT = /\bport\b|listen|[=" ]:\d/i;
-/** Fast tests, one of which every statement passes: a word for it, or the punctuation around a local address. */
+/**
+ * Fast tests that rule out most lines. A statement has one of these words, or the punctuation around a local address.
+ */
 const OWN_WORD =
   /listen|bound|bind|socket|serving|start|running|accept|connect|local|addr|advertise|\b(?:ip|port|endpoint|my|self|aka|i am|i'm|id is|node at|this [nsm])/i;
 const OWN_PUNCTUATION =

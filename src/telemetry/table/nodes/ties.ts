@@ -1,4 +1,10 @@
-/** Finds the lines that give two names of one node, whoever wrote them. */
+/**
+ * Finds the lines that give two names of one node, such as a host name and its address, whoever wrote them. Such a pair
+ * is a tie.
+ *
+ * A node is the process, pod or machine that wrote a log. A form is a group of records that differ only in their
+ * variable parts, called slots: `17` in `job 17 failed`.
+ */
 
 import { memoize } from '#common/collections';
 import { allMatches } from '#common/text-search';

@@ -1,4 +1,9 @@
-/** Decides which labels in a log name its writers. A field such as `host` or `node` may also name a peer. */
+/**
+ * Decides which labels in a log name its writers. A field such as `host` or `node` may also name a peer.
+ *
+ * A label is the name that records give their writer, as in a `host` field or a Compose prefix. A node is the process,
+ * pod or machine that wrote a log. A source (`StreamSource`) is the records of one file that name the same writer.
+ */
 
 import { isOpaqueId } from '../../system/names.ts';
 import { type Activity, areSuccessive, totalActivity } from './activity.ts';
@@ -15,7 +20,7 @@ export interface LogWriter extends Activity {
 export interface Log {
   readonly path: string;
   readonly part: number | undefined;
-  /** One without a label has the records that name nobody else. */
+  /** A writer without a label has the records that name no other writer. */
   readonly writers: readonly LogWriter[];
 }
 
@@ -23,9 +28,13 @@ export interface Log {
 const MAIN_SHARE = 0.9;
 /** A log is merged from several if at most this share of its records has no label. */
 const MAX_UNLABELED_SHARE = 0.01;
-/** The share that a label needs where most records have one, and where most have none. */
+/**
+ * The share of a log's records that a label needs to count as a writer: where most records have a label, and where most
+ * have none. A label normally also needs two records, since a single one may be a stray field.
+ */
 const MIN_SHARE = 0.002;
 const MIN_SHARE_AMONG_UNLABELED = 0.05;
+/** A name such as `web-1` or `db_2`. */
 const REPLICA = /[a-z][-_]\d{1,3}$/;
 
 export function logsOf(sources: readonly StreamSource[]): Log[] {
@@ -50,6 +59,7 @@ function writersOf(sources: readonly StreamSource[], hasOtherLog: (label: string
   // A member that is removed and added again gets a new id.
   const isOneMember =
     named.length < all.length && named.every(({ label = '' }) => isOpaqueId(label)) && areSuccessive(named);
+  // A wrapper's label on less than half of the records does not name the whole log.
   const isGuest = named.some((one) => isWrapped(one) && one.rows < totalActivity(all).rows / 2);
   if ((named.length <= 1 && !isGuest) || isOneMember) return [writer(named[0]?.label, sources)];
   const isNamed = new Set(named);

@@ -1,4 +1,11 @@
-/** Reads the requests that the rows of one form log. A record is parsed only if its values have not been seen. */
+/**
+ * Reads the requests that the rows of one form log. A record is parsed only if its values have not been seen. A plan
+ * says which slots hold the status, the target (method and path) and the duration. A family is the JSON forms with the
+ * same members, which can share a plan.
+ *
+ * The table (table.ts) has a row for each log record. A form is a group of records that differ only in their variable
+ * parts, called slots: `17` in `job 17 failed`.
+ */
 
 import { memoize } from '#common/collections';
 import { increment } from '#common/counting';
@@ -52,7 +59,7 @@ interface Shared {
   readonly words: Set<number> | undefined;
 }
 
-/** Where ids make most paths distinct, this many are parsed. */
+/** The most records of a table that are parsed only for their target. Ids can make nearly every path distinct. */
 const MAX_TARGETS = 5_000;
 
 /**
@@ -111,7 +118,7 @@ function isInSlots(access: TableAccess, row: number): boolean {
 export class FormReader {
   /** Equal for forms that one logger wrote in the same layout. */
   readonly layout: unknown;
-  /** That of the row which was read last. NaN if it has none. */
+  /** The duration of the row that was read last. NaN if that row has none. */
   durationMs = Number.NaN;
   readonly #shared: Shared;
   readonly #read: Read;

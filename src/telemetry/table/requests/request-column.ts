@@ -1,4 +1,11 @@
-/** The request that each row of a table logs: its route, its status, its duration, and who logged it. */
+/**
+ * The request that each row of a table logs: its route, its status, its duration, and who logged it. The result is a
+ * further column of the table, which has a row for each log record.
+ *
+ * A target is a method and a path, and a route is a target with `*` for its ids. An exchange is a request without its
+ * duration and ids. A message on the wire is one that a recording proxy logged. A long poll is a request that is meant
+ * to stay open. A node is the process, pod or machine that wrote a log.
+ */
 
 import { distinct, memoize, memoizeWeakly, soleItem } from '#common/collections';
 import { Routes } from '#formats/logs/requests/routes';
@@ -21,7 +28,7 @@ interface Logged extends Exchange {
 interface Party {
   /** A service, or a node if it has no replicas. Empty if nothing names it. */
   readonly writer: string;
-  /** Set if they are calls that the writer made or forwarded to a service that it names. */
+  /** Set if the requests are calls that the writer made or forwarded to a service that it names. */
   readonly called: string | undefined;
 }
 
@@ -49,7 +56,7 @@ export interface RequestColumn {
 export const CLIENT_CLOSED = 499;
 
 /**
- * It is read once in a call.
+ * The request column of a table. The column is computed once for each tool call.
  * @throws the reason of the signal when aborted
  */
 export const readRequestColumn: (access: TableAccess) => Promise<RequestColumn> = memoizeWeakly(readColumn);
@@ -128,7 +135,7 @@ function withRoutes(loaded: LoadedTable, all: readonly Logged[]): RequestKind[] 
   return all.flatMap((logged) => kinds.get(logged) ?? []);
 }
 
-/** Whether it is an operation on the wire that has no path, such as `HSET`. */
+/** Whether a request is an operation on the wire that has no path, such as `HSET`. */
 function isCommand({ caller, target = '' }: Logged): boolean {
   return caller !== undefined && !target.includes(' /');
 }

@@ -1,11 +1,14 @@
-/** How the requests of a table ended, for comparing another run with it. */
+/**
+ * Counts how the logged requests of a run ended, by service and route, for comparing another run with this one. A route
+ * is a method and a path with `*` for its ids: `GET /orders/*`.
+ */
 
 import { increment } from '#common/counting';
 import type { Share } from '../../requests/split.ts';
 import type { LoadedTable } from '../load-table.ts';
 import { type RequestColumn, type RequestKind, serviceOfNode } from './request-column.ts';
 
-/** It keeps nothing of the table. */
+/** The counts hold no reference to the table, so the table's memory can be freed. */
 export class RequestCounts {
   /** By route, and by route and outcome. */
   readonly #counts = new Map<string, number>();

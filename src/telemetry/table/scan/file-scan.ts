@@ -1,4 +1,13 @@
-/** Turns the lines of one file into rows, a chunk at a time. A line takes a shortcut if it has one, or else the parsers. */
+/**
+ * Turns the lines of one file into rows, a chunk at a time. A line takes a shortcut if it has one, or else the parsers.
+ *
+ * The table (table.ts) has a row for each log record. A form is a group of records that differ only in their variable
+ * parts, called slots: `17` in `job 17 failed`. A stream is the records of one file that name the same writer. A
+ * shortcut (shortcuts.ts) reads a line without the parsers, from what an earlier line like it showed.
+ *
+ * A bare line has no header of its own, so it may continue the record before it. A group is a line with a shortcut and
+ * the lines below it that have none, such as a stack trace (line-groups.ts).
+ */
 
 import { isUtf8 } from 'node:buffer';
 import { NEWLINE } from '#common/chars';
@@ -40,7 +49,10 @@ interface Chunk {
   encoding: KnownEncoding;
 }
 
-/** Learning a shortcut takes several parses, which a table with fewer rows would not repay. */
+/**
+ * A CSV or TSV file takes shortcuts from this line on. Learning one takes several parses, which a shorter file would
+ * not repay.
+ */
 const MIN_TABLE_LINES = 200;
 
 const scratch = Buffer.alloc(MAX_SCANNED_BYTES);
@@ -56,7 +68,7 @@ export class FileScan implements LineSource, RowSource {
   readonly #groups: LineGroups;
   readonly #decoder = new LineDecoder(MAX_LINE_BYTES);
   readonly #streamsByName = new Map<string, number>();
-  /** Set for a table. Its lines take these shortcuts, and no others. */
+  /** Set for a CSV or TSV file. Its lines take these shortcuts, and no others. */
   #rows: RowShortcuts | undefined;
   #trial: FormatContext | undefined;
   /** A hash of the parsers' state. Undefined while no line may take a shortcut. */
@@ -134,8 +146,9 @@ export class FileScan implements LineSource, RowSource {
     const isClean = encoding !== undefined && !this.#decoder.hasNul;
     const traces = new TraceFinder(bytes);
     const chunk = { bytes, offset, encoding };
-    // The last line that took a shortcut, while no later one has gone to the parsers: where it starts, and whether it is
-    // bare. The lines since then are held back, because a known group begins with them.
+    // `lastStart` is where the last line that took a shortcut starts, or -1 once a later line has gone to the parsers.
+    // `wasBare` says whether that line is bare. `held` counts the lines since then, which are held back because a known
+    // group begins with them.
     let [lastStart, wasBare, held] = [-1, false, 0];
     let [start, end] = [offset === 0 ? utf8MarkBytes(bytes) : 0, 0];
     const text = (): string => bytes.toString('utf8', start, end);
@@ -345,7 +358,10 @@ function isCleanLine(line: Buffer): boolean {
   return isUtf8(line) && !line.includes(0);
 }
 
-/** The text of a parsed record that gives its form and its values. Of an indented object, the line is only that of its message. */
+/**
+ * The text of a parsed record that gives its form and its values. An indented JSON object is rewritten on one line,
+ * because its own line holds only the message.
+ */
 export function scannedText(event: LogEvent): string {
   const line = ownLine(event);
   return isJsonRecord(event) && !line.includes('{"') ? JSON.stringify(event.fields) : line;

@@ -1,4 +1,7 @@
-/** Dates the first lines of each writer in a merged log. The line above them is another writer's, and may be days away. */
+/**
+ * Dates the first lines of each writer in a merged log, where those lines have only a time of day. The parser takes
+ * their date from the line above, which is another writer's and may be days away.
+ */
 
 import { recordTimes } from '#formats/logs/parsers/probe/tail';
 import { DAY_MS } from '#formats/logs/times/calendar';
@@ -6,7 +9,7 @@ import { UNSET_CLOCK_MS } from '#formats/logs/times/timestamp-parser';
 import { RecordReader } from '../record-reader.ts';
 import type { Form, Table, TableFile } from '../table.ts';
 
-/** Moves the times of day with which a labeled writer begins by whole days, to its first record that has a date. */
+/** Shifts each named writer's first, dateless records by whole days, to lie nearest to its first record with a date. */
 export function dateFirstLines(table: Table, { firstRow, endRow, pipeline }: TableFile): void {
   if (!pipeline.context.time.sawDateless) return;
   const reader = new RecordReader(table);

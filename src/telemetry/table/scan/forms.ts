@@ -1,4 +1,12 @@
-/** Gives each parsed record its form. */
+/**
+ * Gives each parsed record its form. A form is a group of records that differ only in their variable parts, called
+ * slots: `17` in `job 17 failed`. Forms are looked up by a hash of the line's fixed words (line-scanner.ts), its level
+ * and its failures.
+ *
+ * A batch is one line or JSON document that holds many records. The shape of a text is a hash of it without its
+ * variable words. A member is a key of a JSON record. An inner failure is one that only a further line of a record
+ * states.
+ */
 
 import { isMaskedByContext, isSecretName, maskFields } from '#common/safety/mask-secrets';
 import { REDACTED } from '#common/safety/secrets/redaction';
@@ -34,7 +42,7 @@ const MAX_KEY_CHARS = 80;
 /** The template miner reads no further. */
 const MAX_MESSAGE_CHARS = 2_000;
 
-/** Beyond the limit on forms, this share of it is left for complaints. */
+/** Once the limit on forms is reached, this share of the limit is added for records that report a problem. */
 const RESERVED_SHARE = 0.05;
 
 /** The slots that hold a line's time, from `first` to `last`. */
@@ -51,7 +59,7 @@ export class Forms {
   readonly #scanner: LineScanner;
   readonly #known = new HashMap<Form>();
   readonly #hash = new Hash();
-  /** The forms of the records from batches that their line determines, by that line. */
+  /** For records from batches whose line alone determines the form: that form, by the hash of the line. */
   readonly #ofWholeLines = new HashMap<Form>();
   readonly #lineHash = new Hash();
   readonly #worded = new HashMap<boolean>();
@@ -198,7 +206,7 @@ export class Forms {
     const members = new Map<string, string | undefined>();
     for (const { name, value } of eventAttributes(event)) {
       const text = typeof value === 'string' || typeof value === 'boolean' ? String(value) : '';
-      // The rows of a table are of one kind, unless they are events and a plain word says of which.
+      // The rows of a CSV file are all of one kind, unless they have times and a word without digits tells them apart.
       const isData = event.format === 'table' && (event.timeMs === undefined || /\d/.test(text));
       const isCandidate =
         !isData && text !== '' && text.length <= MAX_VALUE_CHARS && Number.isNaN(Number(text));
@@ -231,7 +239,7 @@ export class Forms {
     return this.#slotLists.add(hash, all);
   }
 
-  /** Whether a record gets one of the forms that are kept for complaints once the limit has been reached. */
+  /** Whether a record gets one of the forms that are reserved for problems once the limit has been reached. */
   #isReservedFor({ level, message }: LogEvent, { cause, inner }: Failures): boolean {
     const { forms, limits } = this.#table;
     if (forms.length >= Math.floor((1 + RESERVED_SHARE) * limits.forms)) return false;
@@ -294,7 +302,9 @@ export function isPlainJson(event: LogEvent): boolean {
   return event.own === undefined && event.raw.startsWith('{') && isJsonRecord(event);
 }
 
-/** A shape masks a class name that has a digit, such as `AmazonS3Exception`. */
+/**
+ * The class of an exception. It is hashed separately, since a shape ignores a name with a digit: `AmazonS3Exception`.
+ */
 const EXCEPTION_NAME = /^[A-Za-z][\w.$]{0,200}(?:Exception|Error)\b/;
 
 /** The exception of a record and its deepest cause: from its stack trace, its error members or its further lines. */

@@ -1,4 +1,8 @@
-/** Remembers where JSON records with the same members have their time, whatever their message, level and status. */
+/**
+ * Remembers where JSON records with the same members have their time, whatever their message, level and status. This
+ * saves searching each new message's line for its timestamp. A layout is the list of a record's members, and a slot is
+ * a variable part of a line (line-scanner.ts).
+ */
 
 import type { TimestampParser } from '#formats/logs/times/timestamp-parser';
 import { Hash, HashMap } from '../hashing.ts';

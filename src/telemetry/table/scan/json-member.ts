@@ -1,4 +1,9 @@
-/** The members of the JSON objects in a log, and how the value of each goes into a form. */
+/**
+ * The members of the JSON objects in a log, and how the value of each goes into a form. A member is a key with the path
+ * of keys above it, such as `http.status`.
+ *
+ * A form is a group of records that differ only in their variable parts, called slots: `17` in `job 17 failed`.
+ */
 
 import { isErrorName } from '#formats/logs/fields/attributes';
 import { isStatusName } from '#formats/logs/parsers/json/content';
@@ -15,18 +20,21 @@ export class JsonMember {
   /** The keys that lead to it, joined by dots. Undefined for a nameless member, and for the outermost object. */
   readonly name: string | undefined;
   readonly parent: JsonMember | undefined;
-  /** Whether its words are part of the form. Set for a message once the parsers have taken it for one. */
+  /**
+   * Whether the words of the member's value are part of the form. Set for a message once the parsers have identified
+   * it.
+   */
   isText: boolean;
-  /** Whether a small number in it may be a level, and is part of the form. */
+  /** Whether a small number in the member may be a level, and so is part of the form. */
   readonly isLevel: boolean;
   readonly isStatus: boolean;
   readonly isTime: boolean;
-  /** Whether it may name the writer of its record. */
+  /** Whether the member may name the writer of its record. */
   readonly isWriter: boolean;
   readonly keyHash: number;
   /** Whether any of its values has had a space. */
   hasProse = false;
-  /** The member that followed it last. */
+  /** The member that came after this one most recently, which predicts the next key. */
   next: JsonMember | undefined = undefined;
   /** The number of its own members, and the one that stands for all of them that are nameless. */
   size = 0;

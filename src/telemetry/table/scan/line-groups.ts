@@ -1,6 +1,14 @@
 /**
- * Lets a stack trace that repeats skip the parsers. A line group is a line that has a shortcut, and the lines below it that
- * have none. The parsers read the first of its kind, and further ones get the same rows with their own values.
+ * Lets a stack trace that repeats skip the parsers. A line group is a line that has a shortcut, and the lines below it
+ * that have none. The parsers read the first group with a given wording, and later ones get the same rows with their
+ * own values.
+ *
+ * A shortcut (shortcuts.ts) reads a line without the parsers, from what an earlier line like it showed. The table
+ * (table.ts) has a row for each log record. A form is a group of records that differ only in their variable parts,
+ * called slots: `17` in `job 17 failed`. A stream is the records of one file that name the same writer. An envelope is
+ * what a collector such as Docker wraps around a line.
+ *
+ * Doubts are counts of what suggests that a file was misread (misreading.ts).
  */
 
 import { NEWLINE } from '#common/chars';
@@ -18,12 +26,15 @@ import type { Shortcuts } from './shortcuts.ts';
 
 /** What the parsers made of a group. */
 interface LineGroup {
-  /** That of its first record. Its slots are those of the first line's form from `firstSlot` on, which lack an envelope's. */
+  /**
+   * The form of the group's first record. Its slots are those of the first line's form from `firstSlot` on; the earlier
+   * slots belong to an envelope.
+   */
   readonly form: Form;
   readonly firstSlot: number;
   readonly others: readonly OtherRecord[];
   readonly last: LogEvent;
-  /** Undefined if it has none. */
+  /** Undefined if the group raises no doubts. */
   readonly doubts: Doubts | undefined;
 }
 
@@ -39,7 +50,7 @@ interface OtherRecord {
 
 /** Some first lines of a known group. */
 interface Beginning {
-  /** Set if they are all of one. */
+  /** Set if these lines are a whole group. */
   whole: LineGroup | undefined;
 }
 
@@ -47,21 +58,21 @@ const MAX_BEGINNINGS = 200_000;
 const MAX_LINES = 1_000;
 const CLASS_ENDINGS = ['Exception', 'Error'].map((ending) => Buffer.from(ending));
 
-/** The groups of one file. At most one is open, which is told line by line. */
+/** The groups of one file. At most one group is open at a time, and the caller adds its lines one by one. */
 export class LineGroups {
   readonly #table: Table;
   readonly #shortcuts: Shortcuts;
   readonly #known = new HashMap<Beginning>();
   readonly #hash = new Hash();
-  /** Of the values in its further lines. */
+  /** A hash of the values in the open group's further lines. */
   readonly #valuesHash = new Hash();
   /** The two halves of the hash after each further line of the open group. */
   readonly #hashes: number[] = [];
-  /** The row of its first line, as the shortcut gave it. Undefined if none is open. */
+  /** The row of the open group's first line, as the shortcut gave it. Undefined if no group is open. */
   #first: { row: number; line: number; timeMs: number; form: Form; stream: number } | undefined;
   readonly #firstValues = new Float64Array(MAX_SLOTS);
   readonly #values = new Float64Array(MAX_SLOTS);
-  /** The time of its last line. NaN unless all lines have had one, and were written at once. */
+  /** The time of the open group's last line. NaN unless all its lines have had a time, and were written at once. */
   #lastMs = Number.NaN;
   #lastLine = { start: 0, end: 0 };
   #records: LogEvent[] = [];
@@ -91,10 +102,11 @@ export class LineGroups {
   }
 
   /**
-   * Adds the line that the shortcuts were given last, and returns whether a known group begins so.
-   * @param isRead whether they found its time and its writer, which are those of an envelope
+   * Adds the line that the shortcuts were given last, and returns whether a known group begins with the lines so far.
+   * @param isRead whether the shortcuts found the line's time and writer, which are those of an envelope
    */
   extend(isRead: boolean): boolean {
+    // `#hashes` has two entries for each line.
     if (this.#hashes.length >= 2 * MAX_LINES) this.close();
     if (this.#first === undefined) return false;
     const { scanner, lineHash, timeMs, timePlace, stream } = this.#shortcuts;
@@ -138,9 +150,10 @@ export class LineGroups {
   }
 
   /**
-   * Gives the open group its rows, if it is a known one. It uses the scanner.
-   * @param offset that of `bytes` in the file
-   * @param start where the group starts in them
+   * Gives the open group its rows if it is a known group, and returns whether it was. This overwrites the scanner's
+   * state.
+   * @param offset the offset of `bytes` in the file
+   * @param start where the group starts in `bytes`
    * @param nextLine gives the line after the group
    * @param doubts gets what the group leaves unexplained
    */

@@ -1,4 +1,11 @@
-/** The only code that touches every byte. It reduces a line to the hash of its form and the values of its variable words. */
+/**
+ * Reduces a line to the hash of its form and the values of its slots. This code touches every byte of every log, so it
+ * is written for speed.
+ *
+ * A form is a group of records that differ only in their variable parts, called slots: `17` in `job 17 failed`.
+ *
+ * A member is a key of a JSON object. In the loops, `word` and `check` are two independent 32-bit hashes of a word.
+ */
 
 import {
   BACKSLASH,
@@ -95,7 +102,7 @@ export class LineScanner {
   /** Set during `scanWords`. */
   #words: LineWords | undefined;
   #seed = 0;
-  /** Of the words and keys that are fixed. */
+  /** The hash of the words and keys that are fixed. */
   readonly #wording = new Hash();
   readonly #key = new Hash();
   /** By the hash of a word, whether a status may follow it. */
@@ -204,6 +211,7 @@ export class LineScanner {
         continue;
       }
       word = this.#addSlot(start, at, word, check, undefined, lastWord !== 0);
+      // An HTTP status has three digits.
       check = at - start === 3 ? this.#takeStatus(lastWord, lastWordStart, start) : 0;
       // A version may stand between the word and the status, as in `HTTP/1.1" 503`, but no other number.
       if (at - start !== 3 || bytes[start + 1] !== DOT) lastWord = 0;
@@ -382,6 +390,7 @@ export class LineScanner {
     this.values[slot] = amount?.value ?? idOf(word, check);
     if (amount !== undefined) return amount.unit === 'ms' ? DURATION : AMOUNT;
     if (start === end) return EMPTY;
+    // The letter of a code is part of the form. The shift keeps it clear of the constants in scan-codes.ts.
     return member === undefined && end - start <= MAX_CODE_BYTES && isCode(bytes, start, end)
       ? ID + ((bytes[start] ?? 0) << 9)
       : ID;
@@ -431,6 +440,7 @@ function checkOf(bytes: Buffer, start: number, end: number): number {
 
 function isCode(bytes: Buffer, start: number, end: number): boolean {
   const first = bytes[start] ?? 0;
+  // 65 to 90 are `A` to `Z`.
   if (first < 65 || first > 90) return false;
   for (let at = start + 1; at < end; at++) if (CLASSES[bytes[at] ?? 0] !== DIGIT) return false;
   return true;
@@ -444,6 +454,7 @@ function escapeEnd(bytes: Buffer, start: number, end: number): number {
     at += 'u001b'.length;
   }
   if (bytes[at] !== OPEN_BRACKET) return Math.min(end, at);
+  // A color code has digits and semicolons (59), and ends with a letter.
   do at++;
   while (at < end && (CLASSES[bytes[at] ?? 0] === DIGIT || bytes[at] === 59));
   return bytes[at] === QUOTE ? at : Math.min(end, at + 1);

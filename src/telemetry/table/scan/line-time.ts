@@ -1,4 +1,10 @@
-/** Finds where a line has its time, and reads the times of further lines of its form from their bytes. */
+/**
+ * Finds where a line has its time, and reads the times of further lines of its form from their bytes. A place is where
+ * a timestamp stands among the slots, and a layout is the positions of its digits.
+ *
+ * A form is a group of records that differ only in their variable parts, called slots: `17` in `job 17 failed`. An
+ * envelope is what a collector such as Docker wraps around a line.
+ */
 
 import { isDigit, isLetterOrDigit, isUpper } from '#common/chars';
 import { TimestampLayout } from '#formats/logs/times/timestamp-layout';
@@ -87,11 +93,11 @@ export class LineTimes {
     const { bytes, end } = this.#scanner;
     const at = Math.min(1, start - this.#scanner.start);
     const text = bytes.toString('latin1', start - at, Math.min(end, start + MAX_TIME_BYTES));
-    // What an envelope supplies is not missing, so only the parsers may say so.
+    // An envelope may supply the zone or the year, so only the full parsers may record that one is missing.
     const { sawZoneless, sawYearless } = parser;
     const timeMs = parser.readAt(text, at) && parser.end === at + length ? parser.ms : Number.NaN;
     Object.assign(parser, { sawZoneless, sawYearless });
-    // The day of a time without a date follows from the line before it, so the parser must see each.
+    // The day of a time without a date follows from the line before it, so the parser must see each such time.
     if (!Number.isNaN(timeMs) && !parser.sawDateless) {
       layouts[length] ??= TimestampLayout.of(text, at, parser);
       this.#used.add(layouts);
@@ -99,7 +105,10 @@ export class LineTimes {
     return timeMs;
   }
 
-  /** Whether a slot may start a timestamp: it is early in the line, and it or one of the next few may be a time of day. */
+  /**
+   * Whether a slot may start a timestamp: it is early in the line, and it or one of the next three may be a time of
+   * day. Three slots leave room for a date that is written in separate numbers.
+   */
   #leadsToClock(slot: number): boolean {
     const { bytes, starts, ends, slots } = this.#scanner;
     for (let next = slot; next < Math.min(slots, slot + 4, MAX_HEADER_SLOTS); next++) {

@@ -1,8 +1,13 @@
-/** The words of a line that have no digit, and the keys of its JSON objects. They are fixed unless they are chosen as slots. */
+/**
+ * Lists the words of a line that have no digit, and the keys of its JSON objects. Such words are normally fixed text of
+ * the line's form. word-slots.ts chooses some of them, such as user names, to be slots instead.
+ *
+ * A form is a group of records that differ only in their variable parts, called slots: `17` in `job 17 failed`.
+ */
 
 /** Later words are always fixed. */
 const MAX_WORDS = 128;
-/** As the scanner delimits it. */
+/** A word, as line-scanner.ts delimits it. */
 const WORD = /[\p{L}\d]+(?:[._-][\p{L}\d]+){0,20}/gu;
 const LETTER_OR_DIGIT = /[\p{L}\d]/u;
 
@@ -33,7 +38,7 @@ export class LineWords {
   }
 }
 
-/** A text with something else for some words, wherever no letter or digit adjoins them. */
+/** Replaces some words in a text, wherever no letter or digit adjoins them. */
 export function replaceWords(text: string, words: readonly string[], replacement: string): string {
   let result = text;
   for (const word of words) {

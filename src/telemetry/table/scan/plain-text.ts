@@ -1,4 +1,7 @@
-/** Gives a file's text as UTF-8 that can be read at any offset. */
+/**
+ * Gives a file's text as UTF-8 that can be read at any offset. Records are read again by offset, so a compressed or
+ * UTF-16 file is first converted into a spool, which is temporary storage.
+ */
 
 import { errorMessage } from '#common/errors';
 import { UserError } from '#common/user-error';
@@ -23,7 +26,7 @@ export async function checkRoomFor(file: LogFile, spool: Spool): Promise<void> {
   const bytes = await leastUnpackedBytes(file, spool.room);
   if (bytes <= spool.room) return;
   using content = openContent(file);
-  // As UTF-8, such a text may be half as long.
+  // As UTF-8, a UTF-16 text may be half as long.
   const isUtf16 = markedUtf16(readHead(content, HEAD_BYTES).head) !== undefined;
   try {
     spool.checkRoom(isUtf16 ? bytes / 2 : bytes);

@@ -1,4 +1,11 @@
-/** Runs the parsers over the lines of one file, and remembers what it takes to parse any of its records again. */
+/**
+ * Runs the parsers over the lines of one file, and remembers what it takes to parse any of its records again.
+ *
+ * A record is one log entry, and the joiner combines lines into records. A batch is one line or JSON document that
+ * holds many records. A block is the records that are parsed from the same offset. A bare line has no header of its
+ * own. A file of state is a listing of cluster objects. The context holds what the parsers have learned about the file,
+ * such as its CSV header.
+ */
 
 import { partitionPoint } from '#common/binary-search';
 import { parseJson } from '#common/json';
@@ -46,7 +53,7 @@ const DROPPED_LINES = 4_096;
 /** A file is reversed in parts of this size, since their lines are held in memory. */
 const REVERSED_BYTES = 8 * MIB;
 
-/** A shorter line is parsed whole in about the time of one record. */
+/** A shorter line is not treated as a batch, since parsing it whole takes about as long as parsing one record. */
 const MIN_BATCH_CHARS = 1_000;
 
 export class RecordPipeline {
@@ -171,7 +178,7 @@ export class RecordPipeline {
     return this.#startLines.get(offset) ?? recordLine;
   }
 
-  /** The offset up to which the lines of other records interrupt the one at an offset, or else 0. */
+  /** For a record that the lines of other records interrupt, the offset at which it ends. 0 for any other record. */
   endAt(offset: number): number {
     return this.#ends.get(offset) ?? 0;
   }

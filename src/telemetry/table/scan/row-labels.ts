@@ -1,4 +1,7 @@
-/** The cells of a table's row beside its time and its message. What they say is read once for each combination. */
+/**
+ * Reads the cells of a CSV or TSV row other than its time and its message. A label is a cell that may give the row's
+ * level or writer, such as `severity` or `pod`. The parsers run once for each combination of labels, not for each row.
+ */
 
 import type { JsonObject } from '#common/json';
 import { withoutMetadata } from '#formats/logs/fields/attributes';
@@ -13,7 +16,9 @@ import { Hash, HashMap } from '../hashing.ts';
 
 /** What the rows have in common that agree in their labels, and in the types of their other cells. */
 export interface Labels {
-  /** Equal for those under which the parsers read a message alike, apart from the name of its writer. */
+  /**
+   * A hash that is equal for labels under which the parsers read a message alike, apart from the name of its writer.
+   */
   readonly seed: number;
   /** The stream of each writer pattern. See `LineSource`. */
   readonly streamsByHash: HashMap<number>;

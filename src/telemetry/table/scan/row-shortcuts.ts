@@ -1,6 +1,11 @@
 /**
  * Lets the rows of a CSV or TSV log skip the parsers. The message of a row takes a shortcut like a line, and its other
  * cells are looked up. The row gets the form and the values that the parsers would have led to.
+ *
+ * A shortcut (shortcuts.ts) reads a line without the parsers, from what an earlier line like it showed. A form is a
+ * group of records that differ only in their variable parts, called slots: `17` in `job 17 failed`.
+ *
+ * A variant is the lines with the same fixed words that also agree in the slots that decide their level or status.
  */
 
 import { trimEnd } from '#common/chars';
@@ -141,7 +146,7 @@ export class RowShortcuts implements LineSource {
     const event = this.#source.tryLine(row)?.event;
     const parsed = event && !holdsSpan(event) ? this.#source.formOf(event) : undefined;
     forms ??= { hasFields: parsed?.text !== message, byHash: new HashMap() };
-    // An envelope inside the cell, for one, gives the record another text.
+    // The record may have another text than expected, for example if the cell holds a collector's wrapper.
     const isAlike = parsed?.text === textOf(forms.hasFields) && isSameTime(event?.timeMs, this.timeMs);
     this.#forms.set(variant, isAlike && forms);
     if (!isAlike) return undefined;

@@ -1,4 +1,7 @@
-/** Reads the times of a table's rows. Once a cell has shown their layout, they are read from the bytes. */
+/**
+ * Reads the times of the rows of a CSV or TSV file. Once a cell has shown the layout, which is the positions of the
+ * digits, later times are read straight from the bytes.
+ */
 
 import type { FormatContext } from '#formats/logs/parsers/format';
 import type { TableHeader } from '#formats/logs/parsers/tables/columns';

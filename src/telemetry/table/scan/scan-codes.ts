@@ -1,4 +1,9 @@
-/** The numbers that the scanner needs for each byte. The build inlines a constant only if it is imported. */
+/**
+ * The constants that line-scanner.ts uses for each byte. They are in this file because the build inlines a constant
+ * only if it is imported.
+ *
+ * A form is a group of records that differ only in their variable parts, called slots: `17` in `job 17 failed`.
+ */
 
 export const ESCAPE = 27;
 export const ZERO = 48;

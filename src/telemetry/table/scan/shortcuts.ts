@@ -1,6 +1,13 @@
 /**
  * Lets lines skip the parsers. The first line of a form is parsed, and its result shows which slots hold the time and
- * the writer, and which decide the level. Further lines of that form are read from their slots alone.
+ * the writer, and which decide the level. Further lines of that form are read from their slots alone. What was learned
+ * from the first line is the shortcut.
+ *
+ * A form is a group of records that differ only in their variable parts, called slots: `17` in `job 17 failed`. A
+ * stream is the records of one file that name the same writer. An envelope is what a collector such as Docker wraps
+ * around a line.
+ *
+ * A trial parse is one of a line with some slots changed, which shows what depends on those slots.
  */
 
 import { maySpanSecret } from '#common/safety/secrets/secret-names';
@@ -17,16 +24,16 @@ import { LineScanner } from './line-scanner.ts';
 import { LineTimes, type TimePlace } from './line-time.ts';
 import { WordSlots } from './word-slots.ts';
 
-/** How the lines with one hash are read. */
+/** How the lines with the same fixed words, and so the same hash, are read. */
 interface Shortcut {
-  /** Undefined if they have no time. */
+  /** Undefined if the lines have no time. */
   time: TimePlace | undefined;
   /** See `LoneRecord`. */
   isBare: boolean;
   /** The slots whose values select a variant, such as a numeric level. */
   keySlots: readonly number[];
   writerSlots: readonly number[];
-  /** That of the first line, and of all if there are no key slots. */
+  /** The variant of the first line, and of all lines if there are no key slots. */
   variant: Variant;
 }
 
@@ -41,7 +48,7 @@ export interface Variant {
 /** The file that a line is from. */
 export interface LineSource {
   readonly context: FormatContext;
-  /** A context like it, which trial parses may change. */
+  /** A copy of `context`, which trial parses may change. */
   readonly trial: FormatContext;
   /** The stream of each writer pattern with its slots' values. */
   readonly streamsByHash: HashMap<number>;
@@ -200,7 +207,10 @@ export class Shortcuts {
     };
   }
 
-  /** Where the record's time is from. If it is written twice, that is the place where a change moves it. */
+  /**
+   * Where the record's time is in its line. If the time is written twice, the place is the one whose change alters the
+   * parsed time.
+   */
   #timePlace({ timeMs }: LogEvent, source: LineSource): TimePlace | undefined {
     const { time } = source.trial;
     const places = timeMs === undefined ? [] : this.times.find(timeMs, time, !time.sawDateless);

@@ -1,4 +1,10 @@
-/** The one pass over the input. It stops when the time of a call runs out, and a later call goes on from there. */
+/**
+ * The one pass over the input files, which fills the table in chunks. The pass stops when the time of a tool call runs
+ * out, and a later call goes on from there. A compressed or UTF-16 file is first converted into a spool, which is
+ * temporary storage.
+ *
+ * The table (table.ts) has a row for each log record. A stream is the records of one file that name the same writer.
+ */
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { NEWLINE } from '#common/chars';
@@ -36,14 +42,14 @@ export interface ScanOptions {
 interface OpenFile {
   scan: FileScan;
   offset: number;
-  /** The number of streams before it. */
+  /** The number of streams that the table had before this file. */
   streamsBefore: number;
   /** Set once its text is being unpacked or converted. */
   spooling?: Promise<void> | undefined;
   isSpooled?: true;
   /** Set for a file whose newest record comes first, until it is known in which order its lines are joined. */
   mayNeedReversing?: boolean;
-  /** It stays open from chunk to chunk, but not between calls. */
+  /** The file stays open from chunk to chunk, but not between calls. */
   content?: OpenContent | undefined;
   problem?: string | undefined;
 }
@@ -59,14 +65,17 @@ interface Chunk {
 }
 
 const CHUNK_BYTES = MIB;
-/** Lines this short take seconds for each chunk, so that limits would be noticed late. They get smaller chunks. */
+/**
+ * A chunk whose first 64 lines average at most 8 bytes has so many lines that it takes seconds, and limits would be
+ * noticed late. Such text gets smaller chunks.
+ */
 const DENSE = { lineBytes: 8, probedLines: 64, chunkBytes: 64 * 1024 };
 /** A file is newest first if its times step back at least this often, and this many times as often as forward. */
 const MIN_STEPS_BACK = 2;
 const BACK_PER_FORWARD = 4;
-/** So much of such a file is searched for a stack trace. */
+/** This much of a newest-first file is searched for a stack trace, which shows the order of the lines in a record. */
 const MAX_PROBED_BYTES = 128 * MIB;
-/** Fewer say too little about the rest. */
+/** The total number of records is projected only from this many on. Fewer say too little about the rest. */
 const MIN_PROJECTED_ROWS = 10_000;
 const POLL_MS = 50;
 

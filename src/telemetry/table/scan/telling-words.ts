@@ -1,4 +1,11 @@
-/** Whether words change what a line reports. Such words are never slots, since a form's first record speaks for all. */
+/**
+ * Decides whether words change what a line reports, as `failed` or a level does. Such a word is said to tell. It must
+ * never become a slot, because the analyses judge all records of a form by the first.
+ *
+ * A form is a group of records that differ only in their variable parts, called slots: `17` in `job 17 failed`.
+ *
+ * A signal is a phrase from the catalog of failure patterns, and an outcome is a result such as `failed=3`.
+ */
 
 import { loadCatalog } from '#catalog/patterns/load-catalog';
 import { summarizePhrases } from '#catalog/patterns/phrase-summary';
@@ -39,7 +46,10 @@ export function mayTell(text: string, isKey: boolean): boolean {
   );
 }
 
-/** Of some words of a line that may tell something, those that do. A phrase takes several, so all stay if one is needed. */
+/**
+ * Of some words of a line that may tell something, the words that do. A catalog phrase has several words, so all are
+ * returned if replacing them changes what the line reports.
+ */
 export function tellingWords<Some extends Word>(line: string, words: readonly Some[]): readonly Some[] {
   const others = words.flatMap((word) => (alwaysTells(word) ? [] : word.text));
   const areNeeded = others.length > 0 && reportOf(line) !== reportOf(replaceWords(line, others, 'x'));

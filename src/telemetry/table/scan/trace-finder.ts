@@ -1,4 +1,7 @@
-/** Finds the lines of a chunk that a stack trace may continue from further down. They must go to the parsers. */
+/**
+ * Finds the lines that must go to the parsers because a stack trace follows closely. In a log with several interleaved
+ * writers, a trace may belong to a record some lines above it. A chunk is the part of a file that is read at once.
+ */
 
 import { MAX_WAIT_LINES, TRACE_MARK } from '#formats/logs/parsers/records/interleaving';
 

@@ -1,6 +1,9 @@
 /**
- * Makes words slots once they make too many forms: the names in paths, of users and of JSON keys. Lines that differ only
- * in their words are a family. The words at a position that keeps giving a family new forms are slots from then on.
+ * Turns words without digits into slots once they make too many forms: user names, names in paths, and JSON keys. Lines
+ * that differ only in such words are a family. The words at a position that keeps giving a family new forms are slots
+ * from then on. A word that changes what its line reports, such as `failed`, is said to tell, and stays fixed.
+ *
+ * A form is a group of records that differ only in their variable parts, called slots: `17` in `job 17 failed`.
  */
 
 import { MANY_WORDINGS, variablePositions } from '#common/variable-positions';
@@ -12,16 +15,17 @@ import { mayTell, tellingWords } from './telling-words.ts';
 interface Family {
   /** The positions of its variable words, in ascending order. */
   positions: readonly number[];
-  /** The hashes of the words of each form that it has made since they last changed. */
+  /** The hashes of the words of each form that the family has made since `positions` last changed. */
   forms: number[][];
 }
 
 /** A log with fewer forms keeps all its words. */
 const MIN_FORMS = 500;
-/** A family is examined after each such number of forms. */
+/** A family is examined each time that it has made this many more forms. */
 const STEP = 32;
 /** The caches stop growing at this size. */
 const MAX_CACHED = 500_000;
+/** The size of `#harmless`: the largest prime below 2^16. */
 const CACHED_WORDS = 65_521;
 
 export class WordSlots {
@@ -45,7 +49,7 @@ export class WordSlots {
     if (family !== undefined && !isVariable) scanner.scanWords([]);
     if (this.#known.size >= MAX_CACHED || this.#known.get(scanner.hash) !== undefined) return isVariable;
     this.#known.add(scanner.hash, true);
-    // A word that must stay would not be helped by more slots.
+    // A new form that is due to a word that must stay fixed is not counted, since more slots would not prevent it.
     if (family !== undefined && (isVariable || family.positions.length === 0)) this.#addForm(family);
     return isVariable;
   }

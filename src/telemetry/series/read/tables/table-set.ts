@@ -1,7 +1,11 @@
 /**
- * Turns the rows of a file with any number of tables into series. The rows come from the readers of printed output
- * and of JSON, and from the later tables of a CSV file. `TableSet` buffers the first rows of each table, infers the
- * table's layout from them (layout.ts), and then passes all rows to a `TableReader`.
+ * Turns the rows of a file with any number of tables into series. The rows come from the readers of printed output and
+ * of JSON, and from the later tables of a CSV file. `TableSet` buffers the first rows of each table, infers the table's
+ * layout from them (layout.ts), and then passes all rows to a `TableReader`.
+ *
+ * A report is one printout of a tool such as iostat, with a row for each disk, pod or the like. The names in this file
+ * use "sample" in two senses. In `SampleCounter`, `isOneSample` and the warnings, a sample is a report. In
+ * `SAMPLE_LINES`, `SAMPLE_CELLS` and `#flush`, the sample is the buffered rows from which a layout is inferred.
  */
 
 import { UserError } from '#common/user-error';
@@ -21,8 +25,8 @@ interface WaitingRow {
 }
 
 /**
- * Numbers the samples of a table without times. A sample is one report of a tool, with a row for each disk, pod or
- * the like. The next sample starts where the labels of a row repeat.
+ * Numbers the reports of a table without times. The next report starts where the labels of a row repeat, or after
+ * `SAMPLE_CELLS` rows, which bounds the memory.
  */
 class SampleCounter {
   #count = 1;
@@ -39,8 +43,8 @@ class SampleCounter {
 }
 
 /**
- * The sample counters of each origin, by family of tables. The count goes on across the files of an origin, which
- * continue each other.
+ * The report counters of each origin, by family of tables. An origin is a group of files that continue each other, so
+ * the count goes on across its files.
  */
 const countersByOrigin = new WeakMap<Origin, Map<string, SampleCounter>>();
 
@@ -158,8 +162,8 @@ export class TableSet implements RowSink {
   }
 
   /**
-   * The time to give all rows in place of their own, or undefined for no change. A single sample without a time
-   * gets the time in the file name. Several samples under one printed time get '', and so are numbered.
+   * The time to give all rows in place of their own, or undefined for no change. A single report without a time gets
+   * the time in the file name. Several reports under one printed time get '', and so are numbered.
    */
   #replacementTime(
     { columns }: TableLayout,
