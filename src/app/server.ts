@@ -128,6 +128,7 @@ export async function connectStreams(
   return () => unanswered;
 }
 
+/** MCP's error code for a resource that does not exist. */
 const NOT_FOUND = -32002;
 
 /** Clients of earlier protocol versions reject a result that has a resource link. */

@@ -34,7 +34,10 @@ export function table<Shape extends z.ZodRawShape>(
   return list(z.object(shape));
 }
 
-/** One of some words. Callers are promised only a string, so that a later release may add others. */
+/**
+ * A string that tools take from a fixed set of words. Callers are promised only a string, so that a later release
+ * may add words.
+ */
 export function word<Word extends string>(): z.ZodType<Word, string> {
   return string as z.ZodType<string, string> as z.ZodType<Word, string>;
 }
@@ -73,7 +76,7 @@ export const omissions = rows({
 
 /** The agents of a run, and what went wrong with their calls. */
 export const agentFields = {
-  /** All runs of one agent under one parent. The counts leave out its subagents. */
+  /** One row for all runs of an agent under one parent. The counts leave out the agent's subagents. */
   agents: rows({
     agent: string,
     ...secondary({
@@ -89,7 +92,7 @@ export const agentFields = {
     }),
   }),
   agent_problems: rows({
-    /** It quotes nothing that the agent read or wrote. */
+    /** The summary quotes nothing that the agent read or wrote. */
     summary: string,
     ...secondary({
       type: z.enum(['failed', 'repeated', 'no-result', 'failing-tool', 'pending']),
@@ -105,19 +108,22 @@ export const agentFields = {
   }),
 };
 
-/** Memories that an analysis or a pattern match brings up. */
+/** The *memories*, which are stored results of past investigations, that resemble an analysis or a pattern match. */
 export const recalledMemories = rows({
   id: string,
   title: string,
   score: number,
-  /** Stored lines that the logs have and lack, apart from their numbers. Its evidence comes first. */
+  /**
+   * The memory's stored log lines that the current logs have (`present`) and lack (`absent`), ignoring numbers. The
+   * lines that the memory cites as evidence come first.
+   */
   present: strings,
   absent: strings,
   ...secondary({
     /** How many further lines the two lists would have. */
     more_present: optionalNumber,
     more_absent: optionalNumber,
-    /** The logs share only an effect with it, so their cause may be another. */
+    /** The logs share only an effect with the memory, so they may have another cause. */
     effect_only: optionalBoolean,
     status: optionalString,
     outcome: optionalString,
@@ -126,7 +132,7 @@ export const recalledMemories = rows({
     same_system: optionalBoolean,
     cause: optionalString,
     fix: optionalString,
-    /** The start of a memory that names neither. */
+    /** The start of the content, for a memory that names neither a cause nor a fix. */
     snippet: optionalString,
     helped: optionalNumber,
     misled: optionalNumber,

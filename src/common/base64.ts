@@ -1,3 +1,5 @@
+/** Recognizes and decodes base64. `Buffer.from` accepts any text, so the input is checked first. */
+
 import { isUtf8 } from 'node:buffer';
 
 /** Whether a text is standard, padded base64. */

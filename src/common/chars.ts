@@ -51,6 +51,7 @@ export function digitsEnd(text: string, pos: number): number {
 /** The position of the bracket that closes the one at `pos`, or -1 if it is not within `limit` characters. */
 export function closingBracket(text: string, pos: number, limit = 300): number {
   const open = codeAt(text, pos);
+  // In ASCII, `]`, `}` and `>` come two codes after their opening brackets.
   const close = open === OPEN_PAREN ? CLOSE_PAREN : open + 2;
   const end = Math.min(text.length, pos + limit);
   let depth = 0;

@@ -1,3 +1,5 @@
+/** Turns thrown values into short texts, and groups the warnings about files that could not be read. */
+
 import { andMore } from './shorten.ts';
 
 /** The code of a system error (`ENOENT`), if it is one. */

@@ -1,4 +1,8 @@
-/** What all faults have: an action, and the event that sets it off. Each action has its own settings, in `experiments/faults`. */
+/**
+ * The parts that all *faults* share. A fault is a disturbance that an experiment injects into a running system. Its
+ * *action* says what happens, such as `kill`. Its *selector* chooses the *event*, such as a message, that sets it
+ * off. A *trigger* is both together. The settings of each action are in `experiments/faults`.
+ */
 
 import * as z from 'zod';
 
@@ -17,7 +21,10 @@ const sourceLine = text.refine(
   'expected a file and a line, such as agent.mjs:9',
 );
 
-/** Chooses an event: the nth that has some words or comes from a source line, and perhaps a sender and a receiver. */
+/**
+ * Chooses the nth event that contains some text or comes from a source line, optionally with a given sender and
+ * receiver.
+ */
 export const selectorSchema = z.strictObject({
   on: text.describe('Text or /regex/').optional(),
   at: sourceLine.describe('FILE:LINE').optional(),

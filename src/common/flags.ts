@@ -8,7 +8,7 @@ interface FlagHints {
   name?: string;
   /** The placeholder of the value. Default: `N` for a number, else the last word of the name. */
   value?: string;
-  /** In place of a description that is too terse for a person, or that names arguments or tools. */
+  /** Replaces a description that is too terse for a person, or that names arguments or tools. */
   help?: string;
   /** `repeated` for a list whose items may contain commas, `json` for a value of any JSON type. */
   form?: 'repeated' | 'json';
@@ -70,7 +70,7 @@ function placeholder(name: string, type: z.core.$ZodType): string {
   return type instanceof z.ZodBoolean ? 'BOOLEAN' : name.slice(name.lastIndexOf('-') + 1).toUpperCase();
 }
 
-/** The type inside `.optional()` and `.default()`, with its default and the hints of all layers. Outer ones win. */
+/** The type inside `.optional()` and `.default()`, with its default and the hints of all layers. Outer hints win. */
 function unwrap(schema: z.core.$ZodType): { type: z.core.$ZodType; hints: FlagHints; fallback?: unknown } {
   const help = z.globalRegistry.get(schema)?.description;
   const hints = { ...(help !== undefined && { help }), ...flag.get(schema) };

@@ -9,7 +9,7 @@ export function grouped(count: number): string {
   return String(count).replace(/\B(?=(?:\d{3}){1,7}$)/g, ',');
 }
 
-/** `0.4%`, `38%`. Only the whole is `100%`. */
+/** `0.4%`, `38%`. A share below 1 is never rounded up to `100%`. */
 export function percent(share: number): string {
   return `${share < 1 ? Math.min(99, twoDigits(100 * share)) : twoDigits(100 * share)}%`;
 }

@@ -1,3 +1,5 @@
+/** Groups millions of indexes by a small integer, in two typed arrays instead of an array for each group. */
+
 /** Indexes by group, in compressed sparse row form. */
 export interface GroupedIndexes {
   /** The members of group `g` run from `members[starts[g]]` up to `members[starts[g + 1]]`, in ascending order. */

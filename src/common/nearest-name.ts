@@ -1,3 +1,5 @@
+/** Suggests the intended name for a misspelled argument, flag or value. */
+
 /**
  * The name most like `given`, or undefined if none is close: at most a third of the letters differ (see {@link
  * editDistance}), or one is a prefix of the other.
@@ -5,11 +7,13 @@
 export function nearestName(given: string, names: readonly string[]): string | undefined {
   const wanted = given.toLowerCase();
   let best: string | undefined;
+  // The 0.5 lets a distance equal to the limit pass the strict comparison below.
   let bestDistance = Math.max(1, Math.floor(wanted.length / 3)) + 0.5;
   for (const name of names) {
     const candidate = name.toLowerCase();
     const prefix = wanted.length > 2 && (candidate.startsWith(wanted) || wanted.startsWith(candidate));
     if (candidate === wanted) return name;
+    // A prefix ranks after an exact match and before a single edit.
     const distance = prefix ? 0.5 : editDistance(wanted, candidate);
     if (distance < bestDistance) {
       bestDistance = distance;

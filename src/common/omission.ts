@@ -1,3 +1,8 @@
+/**
+ * Collects and renders *omissions*. An answer has a size limit, so it lists what it left out, and the tool call
+ * that shows it.
+ */
+
 import type { z } from 'zod';
 import type { omissions, RowOf } from './answer-fields.ts';
 import type { MarkdownStyle } from './safety/markup.ts';

@@ -1,4 +1,7 @@
-// This module is one folder below `src/` or `dist/`, bundled or not. It alone locates files relative to itself.
+/**
+ * Locates the files of the installed package. This module is always one folder below `src/` or `dist/`, bundled or
+ * not, so it is the only module that locates files relative to itself.
+ */
 
 import { readFileSync } from 'node:fs';
 

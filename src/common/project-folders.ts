@@ -1,3 +1,9 @@
+/**
+ * Finds a project's `.dsdebug` folder, which holds its own failure patterns and its shared *memories* (stored
+ * results of investigations). The *roots* are the folders that a server may read. The *base folder* is where
+ * relative paths start.
+ */
+
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
@@ -23,8 +29,9 @@ export function projectFolders(
 }
 
 /**
- * The nearest folder with a `.dsdebug` in the git checkout that a folder is in, else the top of that checkout. Outside
- * one it is the folder itself. A checkout of the home folder is no project.
+ * The root of the project that contains a folder: the nearest ancestor within the git checkout that has a
+ * `.dsdebug`, or else the top of the checkout. Outside a checkout it is the folder itself. A checkout of the home
+ * folder is no project.
  */
 export function projectRoot(folder: string): string {
   let nearest: string | undefined;

@@ -1,3 +1,8 @@
+/**
+ * Parses numbers with units in log text, such as `312ms` and `512MB`, into milliseconds and bytes, so that they can
+ * be compared.
+ */
+
 import { codeAt, DOT, isDigit, MINUS } from './chars.ts';
 import { BYTES_PER_UNIT, MS_PER_UNIT } from './units.ts';
 

@@ -1,8 +1,11 @@
+/** Seeded random numbers, so that a search for failures can be repeated exactly. */
+
 const MODULUS = 2 ** 31 - 1;
 
 /**
- * Returns a source of numbers strictly between 0 and 1, the same for each whole `seed` from 0 (Park and Miller's
- * generator). The order of a search follows from it, so a change would give every `--seed` another order.
+ * Returns a generator of numbers strictly between 0 and 1 (Park and Miller's). Equal seeds, which are whole numbers
+ * from 0 on, give equal sequences. A search takes its order from them, so changing this code changes what every
+ * `--seed` does.
  */
 export function seededRandom(seed: number): () => number {
   let state = ((seed * 7_919) % (MODULUS - 1)) + 1;

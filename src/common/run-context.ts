@@ -1,3 +1,8 @@
+/**
+ * What a tool's code needs to know about the call that it serves, whether from the server, the command line or the
+ * library.
+ */
+
 /** The environment of a call: path resolution, read permissions, cancellation and progress. */
 export interface RunContext {
   /** Folder that relative paths are resolved against. */
@@ -7,10 +12,13 @@ export interface RunContext {
   /** The real paths of a server's allowed folders; absent on the command line and in the library. */
   roots?: readonly string[];
   signal?: AbortSignal;
-  /** Called at most a few times a second during a long run. It counts bytes, unless a message says more. 0 is no total. */
+  /**
+   * Called at most a few times a second during a long run. `done` and `total` count bytes, unless `message` says
+   * otherwise. A `total` of 0 means unknown.
+   */
   onProgress?: (done: number, total: number, message?: string) => void;
   /** `performance.now()` value past which the run stops and answers with what it has. */
   deadlineMs?: number;
-  /** The limit of the table of records, if it is not the usual one. */
+  /** Overrides the default limit on the number of log records that are loaded. */
   maxRows?: number;
 }

@@ -37,7 +37,7 @@ export function omitMatches(text: string, pattern: RegExp): string {
   return omitRanges(text, ranges);
 }
 
-/** Like {@link omitMatches}, for what a reader does not miss: a match at either end of the text leaves no mark. */
+/** Like {@link omitMatches}, for unimportant text: a match at either end of the text leaves no `…`. */
 export function omitQuietly(text: string, pattern: RegExp): string {
   const marked = omitMatches(text, pattern).trim();
   const start = marked.startsWith('…') && !text.startsWith('…') ? 1 : 0;

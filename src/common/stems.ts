@@ -1,3 +1,5 @@
+/** Reduces words to rough *stems*, so that `connected` and `connection` compare as equal. */
+
 const STEM_CHARS = 7;
 
 /** The stems of the words without digits. `camelCase` counts as two words. */

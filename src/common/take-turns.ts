@@ -1,3 +1,5 @@
+/** Lets a long computation share its thread with other work. */
+
 import { setImmediate } from 'node:timers/promises';
 
 const TURN_MS = 50;

@@ -1,4 +1,7 @@
-/** Temporary folders that do not outlive their owner for good: making one removes those of processes that have died. */
+/**
+ * Temporary folders that are cleaned up even after a crash: creating a folder removes those whose owning process
+ * has died.
+ */
 
 import { lstatSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

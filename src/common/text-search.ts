@@ -1,3 +1,5 @@
+/** Small, fast searches in strings and bytes, for code that runs on every log line. */
+
 /**
  * All matches of a global pattern, which must not match the empty string. Faster than `matchAll`, which spends longer
  * on copying the pattern than on searching a line.

@@ -1,4 +1,7 @@
-/** Lists of rows in time order. Rows without a time come last, in the order of their files. */
+/**
+ * Sorts, splits and searches lists of *rows* by time. A row is the index of a log record in the *table*, which
+ * holds all records in columns. Rows without a time come last, in the order of their files.
+ */
 
 import { partitionPoint } from './binary-search.ts';
 import { groupIndexes } from './group-indexes.ts';
@@ -8,7 +11,7 @@ import type { Period } from './interval.ts';
 export interface Times {
   readonly time: Float64Array;
   timeOf(row: number): number;
-  /** Of two rows with the same time, whether the first was written before the other. */
+  /** For two rows with the same time, whether `row` was written before `other`. */
   isWrittenBefore(row: number, other: number): boolean;
 }
 
@@ -76,14 +79,17 @@ function groupsOfRows(rows: Rows, column: Uint32Array, groupOf: Int32Array): Int
   return groups;
 }
 
-/** The index of the first row from `from` on that no other follows within a time. That is at the latest the last row. */
+/**
+ * The index of the first row from `from` on that is followed by a gap of at least `leastMs`, or else of the last
+ * row.
+ */
 export function nextPause({ time }: Times, rows: Rows, from: number, leastMs: number): number {
   let at = from;
   while (at + 1 < rows.length && (time[rows[at + 1] ?? 0] ?? 0) - (time[rows[at] ?? 0] ?? 0) < leastMs) at++;
   return at;
 }
 
-/** The number of rows before a time, which is the index of the first one from that time on. */
+/** The number of rows before a time, which is also the index of the first row at or after that time. */
 export function countBefore(table: Times, rows: Rows, timeMs: number): number {
   const { time } = table;
   return partitionPoint(rows.length, (i) => (time[rows[i] ?? 0] ?? Number.NaN) < timeMs);

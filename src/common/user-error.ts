@@ -1,3 +1,5 @@
+/** The error for mistakes in the input, which is shown as a plain message without a stack trace. */
+
 /**
  * A problem that the caller can fix: no such file, a path outside the allowed folders, a malformed time.
  * The message says what was wrong, what was expected and what to try. It puts parameter names in double quotes

@@ -1,3 +1,5 @@
+/** Locates the user's folders for the cache and for data, by the conventions of the operating system. */
+
 import { createRequire } from 'node:module';
 import type { default as envPaths, Paths } from 'env-paths';
 

@@ -1,18 +1,28 @@
-/** The rule by which words count as variable, in log lines and in the names of spans. */
+/**
+ * Decides which words are variable in log lines or span names, so that `login of alice` and `login of bob` can be
+ * grouped. A *wording* is one distinct list of words, and a *position* is an index in it. The *rest* of a wording
+ * is what remains without the word at one position.
+ */
 
 import { maxBy } from './collections.ts';
 
-/** One position is variable if the wordings that differ only there are this many, on average. */
+/** A single position is variable if, on average, at least this many wordings differ only at that position. */
 const WORDINGS_PER_REST = 8;
-/** This many wordings without such a position have several variable words. */
+/** If there are this many wordings and no single position explains them, several positions are taken as variable. */
 export const MANY_WORDINGS = 256;
-/** More than there are months, levels or methods. */
+/**
+ * A variable position has at least this many different words, which is more than there are months, log levels or
+ * HTTP methods.
+ */
 const MIN_WORDS = 16;
-/** One of many words stands out if it has this share of the records or this many times the mean, and at least so many. */
+/**
+ * A word stands out if it is in `share` of the records or has `timesMean` times the mean count. It must also be in
+ * at least `records` records.
+ */
 const COMMON = { share: 0.1, timesMean: 10, records: 10 };
 
 /**
- * The positions whose words make most of some wordings, in ascending order. Empty if there are too few to tell.
+ * The variable positions of some wordings, in ascending order. Empty if there are too few wordings to tell.
  * @param wordings distinct lists of words or of their hashes, all of one length
  */
 export function variablePositions(wordings: readonly (readonly (string | number)[])[]): number[] {
@@ -24,12 +34,17 @@ export function variablePositions(wordings: readonly (readonly (string | number)
   const rests = new Set(wordings.map((words) => words.with(most, 0).join())).size;
   if (rests * WORDINGS_PER_REST <= wordings.length) return [most];
   if (wordings.length < MANY_WORDINGS) return [];
+  // Besides the most varied position, take each position with at least half as many different words as there are
+  // wordings.
   return [...sizes.keys()].filter(
     (position) => position === most || 2 * (sizes[position] ?? 0) >= wordings.length,
   );
 }
 
-/** Whether a variable word is worth naming, if `count` of `total` records have it, and those have so many `words` in all. */
+/**
+ * Whether a variable word is frequent enough to name: `count` of `total` records have it, and these records have
+ * `words` different words at its position.
+ */
 export function standsOut(count: number, total: number, words: number): boolean {
   return (
     count >= Math.max(COMMON.records, Math.min(COMMON.share * total, (COMMON.timesMean * total) / words))

@@ -1,4 +1,8 @@
-/** The keys, labels, attributes and columns that say who wrote a record, a span or a series. */
+/**
+ * Lists the keys, labels, attributes and columns that name the *writer*: the pod, host or service that produced a
+ * log record, a span or a metric series. All readers share the list, so that a process gets the same name in all
+ * three.
+ */
 
 /** From the most specific to the least. A member has a role in a cluster, such as a replica. */
 const KINDS = ['pod', 'member', 'node', 'instance', 'host', 'container', 'service'] as const;
@@ -6,8 +10,10 @@ const KINDS = ['pod', 'member', 'node', 'instance', 'host', 'container', 'servic
 type WriterKind = (typeof KINDS)[number];
 
 /**
- * In a log record, a key that is `ambiguous` names its subject as often as its writer (`machine=press-2`), and one that
- * is for a `label` has other meanings (`agent`, `job`). One for a `record` is too poor a name for spans and series.
+ * A limit on the use of a key.
+ * - `ambiguous`: in a log record, the key names the record's subject as often as its writer (`machine=press-2`).
+ * - `label`: the key names a writer as a label, but has other meanings in a log record (`agent`, `job`).
+ * - `record`: the key is used only in log records, since it gives too poor a name for spans and series.
  */
 type Caveat = 'ambiguous' | 'label' | 'record';
 
@@ -92,7 +98,10 @@ export function writersIn(values: Iterable<readonly [string, string]>): (WriterK
 
 const DECLARED = /^(?:k8s\.|kubernetes[._]|host\.|hostname$|service\.instance|container\.name)/;
 
-/** The keys that only metadata has. Among the attributes of a span, any other may name its peer. */
+/**
+ * The keys that occur only in metadata about the writer. Among the attributes of a span, any other key may name the
+ * remote side of the call.
+ */
 export const DECLARED_PLACES: readonly WriterKey[] = WRITER_KEYS.filter(
   ({ name, kind }) => kind !== 'service' && DECLARED.test(name),
 ).sort(bySpecificity);

@@ -1,3 +1,5 @@
+/** `dsdebug analyze`: runs the tool `analyze_logs`. With `--fail-on`, the exit status lets CI act on the result. */
+
 import type { KeptAnalysis } from '#analysis/diagnosis/memory/kept-analysis';
 import { createAnalysisStore } from '#analysis/query/analysis-store';
 import { SEVERITIES } from '#catalog/patterns/categories';

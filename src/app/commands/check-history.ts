@@ -1,3 +1,8 @@
+/**
+ * `dsdebug check-history`: runs the tool `check_history`. Its `gate` is the flag that turns a bad verdict into exit
+ * status 1.
+ */
+
 import { checkHistoryTool } from '../tools/check-history.ts';
 import { toolCommand } from './tool-command.ts';
 

@@ -1,3 +1,8 @@
+/**
+ * `dsdebug compare-state`: runs the tool `compare_state`. Its `gate` is the flag that turns a bad verdict into exit
+ * status 1.
+ */
+
 import { compareStateTool } from '../tools/compare-state.ts';
 import { toolCommand } from './tool-command.ts';
 

@@ -1,3 +1,8 @@
+/**
+ * The types with which each command of the command line is declared. `program.ts` builds the parser and the help
+ * from them.
+ */
+
 import type { Flag, OptionSpec } from '#common/safety/command-line';
 
 /** The parsed arguments of a command. Options are named without their leading dashes. */

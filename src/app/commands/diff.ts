@@ -1,3 +1,5 @@
+/** `dsdebug diff`: runs the tool `find_differences`. */
+
 import { findDifferencesTool } from '../tools/find-differences.ts';
 import { toolCommand } from './tool-command.ts';
 

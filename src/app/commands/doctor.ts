@@ -1,3 +1,9 @@
+/**
+ * `dsdebug doctor`: checks the installation, and prints the configuration for a *host*, the application that starts
+ * the MCP server. A *source* is a system from which telemetry is fetched, such as Loki, and a *capture* is a stored
+ * download.
+ */
+
 import { realpathSync } from 'node:fs';
 import { basename, delimiter, isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -102,7 +108,10 @@ function folderChecks(allowed: AllowedFolders): DoctorCheck[] {
   ];
 }
 
-/** The patterns that such a server would use, and those that the commands use in the working directory. */
+/**
+ * Checks the project's own failure patterns: those that a server with these folders would use, and those that the
+ * commands use in the working directory.
+ */
 async function projectChecks({ folders }: AllowedFolders): Promise<DoctorCheck[]> {
   const baseFolder = process.cwd();
   const served = await loadProjectPatterns({ baseFolder, roots: folders.map(({ realPath }) => realPath) });
@@ -139,7 +148,10 @@ async function sourceChecks(definitions: readonly string[]): Promise<DoctorCheck
   }
 }
 
-/** The configuration for each source in sight whose kind is not configured yet. None of them is contacted. */
+/**
+ * Suggests a configuration for each source that this machine's settings point to, unless its kind is configured. No
+ * source is contacted.
+ */
 function sourceSuggestions(definitions: readonly string[]): string {
   const configured = parseSources(definitions, process.env);
   const found = findVisibleSources(process.env).filter(({ kind }) =>

@@ -1,3 +1,8 @@
+/**
+ * `dsdebug fetch`: runs the tool `fetch_telemetry`, which downloads from a *source*, such as Loki, into a
+ * *capture*, a folder of plain files.
+ */
+
 import { UserError } from '#common/user-error';
 import { parseSources } from '#sources/config';
 import { fetchTelemetryTool } from '../tools/fetch-telemetry.ts';
@@ -28,7 +33,7 @@ export const command: CommandSpec = {
       throw new UserError('fetch takes one source name. Usage: dsdebug fetch NAME --since 15m');
     const args = readArguments(fetchTelemetryTool, input);
     const asked = Object.keys(args).filter((name) => name !== 'source');
-    // A request without a name means the one source that this command defines, or else the only one there is.
+    // A request without a name means the only source that `--source` defines, or else the only configured source.
     const implied = definitions.length > 0 ? parseSources(definitions, {}) : sources;
     const isImplied = implied.length === 1 && asked.length > 0 && !input.flag('resume');
     const broken = sources.find(({ problem }) => problem !== undefined);
@@ -44,6 +49,7 @@ export const command: CommandSpec = {
       signal: interrupt.signal,
     });
     for (const signal of SIGNALS) process.off(signal, onSignal);
+    // 130 is the shell's status for a command that SIGINT ended.
     if (interrupt.signal.aborted) return 130;
     if (answer === undefined) return 2;
     return answer.complete === false && input.flag('fail-on-incomplete') ? 1 : 0;

@@ -1,3 +1,5 @@
+/** The entry point of the command line: loads the named command, runs it and turns errors into exit status 2. */
+
 import { cleanUpOnSignals } from '#common/safety/output-file';
 import { sanitizeLine, sanitizeLines } from '#common/safety/safe-output';
 import { UserError } from '#common/user-error';

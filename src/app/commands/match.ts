@@ -1,3 +1,8 @@
+/**
+ * `dsdebug match`: runs the tool `match_failure_pattern`. The tool takes a log excerpt as text, so this command
+ * reads the file.
+ */
+
 import { UserError } from '#common/user-error';
 import { readLines } from '#formats/files/read-lines';
 import { findFiles } from '#formats/logs/find-files';
@@ -13,7 +18,7 @@ export const command = toolCommand(matchFailurePatternTool, {
   summary: 'Match a description of symptoms or a log excerpt against known failure patterns',
   usage: '[SYMPTOMS...] [--logs FILE|-] [options]',
   operands: '[SYMPTOMS...]',
-  // Advice to pass paths means the excerpt here.
+  // Where the tool's advice names the parameter `paths`, this command shows `--logs`.
   operandNames: { paths: '--logs' },
   async read(input, terminal) {
     const symptoms = [input.text('symptoms') ?? '', ...input.positionals].join(' ').trim();

@@ -1,3 +1,9 @@
+/**
+ * `dsdebug memory export` and `import`: back up and restore the *memories*, the stored results of past
+ * investigations. An export refuses to replace a backup that holds something it lacks. A database is *set aside*
+ * when it is found damaged and renamed.
+ */
+
 import {
   type BigIntStats,
   closeSync,
@@ -60,7 +66,8 @@ async function exportToFile(path: string, terminal: Terminal): Promise<number> {
       terminal.err(
         `dsdebug: The export is partial: ${counted(result.count, 'memory was', 'memories were')} saved from the damaged file ${database} (${result.damage}). Do not overwrite a backup with it; use dsdebug memory import to merge the two.\n`,
       );
-      // Salvage is the only use of a file that was set aside. Any other export must fail the script that backs up.
+      // A partial export is the expected result for a database that was set aside. For any other database, the
+      // backup script must fail.
       return isSetAside(database) ? 0 : 2;
     }
     if (path !== '-') terminal.err(`${counted(result.count, 'memory')} written to ${path}\n`);
@@ -104,7 +111,10 @@ async function writeExport(path: string, name: string, database: string): Promis
   }
 }
 
-/** Throws if the export must not replace `file`: it is partial, or the file holds something that it lacks. */
+/**
+ * Throws if the export must not replace `file`: the export is partial, or the file holds something that the export
+ * lacks.
+ */
 function refuseLoss({ damage, loss }: ExportResult, file: string, database: string): void {
   const exists = existsSync(file);
   if (damage !== undefined && (exists || !isSetAside(database))) {

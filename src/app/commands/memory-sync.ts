@@ -1,3 +1,8 @@
+/**
+ * `dsdebug memory sync`: shares *memories*, the stored results of past investigations, as files in the project's
+ * repository, and prints what changed.
+ */
+
 import { counted } from '#common/plural';
 import { sanitize } from '#common/safety/safe-output';
 import { type SyncAnswer, syncMemories } from '#memory/sharing/sync';

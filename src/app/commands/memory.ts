@@ -1,3 +1,8 @@
+/**
+ * `dsdebug memory`: the subcommands for *memories*, the stored results of past investigations. Most run a
+ * `memory_*` tool.
+ */
+
 import { readFileSync } from 'node:fs';
 import { toUtf8 } from '#formats/files/encoding';
 import type { ToolSpec } from '../tools/define-tool.ts';

@@ -1,3 +1,8 @@
+/**
+ * `dsdebug metrics`: runs the tool `analyze_metrics`. Its `gate` is the flag that turns a broken threshold into
+ * exit status 1.
+ */
+
 import { UserError } from '#common/user-error';
 import { analyzeMetricsTool } from '../tools/analyze-metrics.ts';
 import { toolCommand } from './tool-command.ts';
@@ -18,7 +23,7 @@ export const command = toolCommand(analyzeMetricsTool, {
   gate: {
     name: 'fail-on-breach',
     help: 'Exit with status 1 unless every threshold holds',
-    // Rules that fail come first, so one is listed however short the answer is.
+    // Broken thresholds are listed first, so the first row decides, however short the answer is.
     fails: ({ verdict, thresholds }) =>
       verdict.startsWith('Partial result') || thresholds?.[0]?.holds !== true,
   },

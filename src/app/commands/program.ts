@@ -1,4 +1,7 @@
-/** Turns the descriptions of commands into a program of commander, which parses the arguments and writes the help. */
+/**
+ * Builds the command line from the descriptions of its commands, with the library commander, which parses the
+ * arguments and writes the help. An *operand* is an argument that is not an option, such as a path.
+ */
 
 import { existsSync } from 'node:fs';
 import { Command, CommanderError, Option } from 'commander';
@@ -89,7 +92,10 @@ function declareInput(command: Command, spec: CommandSpec, argv: readonly string
   };
 }
 
-/** Throws commander's complaint as one line with advice, and any other reason to stop, such as help, unchanged. */
+/**
+ * Throws commander's usage error as a one-line `UserError` with advice. Any other reason to stop, such as help, is
+ * thrown unchanged.
+ */
 function reject(error: CommanderError, command: Command, spec?: CommandSpec): never {
   if (error.exitCode === 0 || error.code === 'commander.help') throw error;
   const [problem = '', suggestion] = error.message.replace(/^error: |\.$/g, '').split('\n');

@@ -1,3 +1,8 @@
+/**
+ * The options of `dsdebug provoke`, which searches for a *fault*, such as a delayed message, that makes a passing
+ * test fail. `record/run-search.ts` runs the search, and is loaded only then.
+ */
+
 import { ACTION_NAMES } from '#common/fault';
 import { ACTIONS } from '#experiments/faults/actions';
 import type { CommandSpec } from './define-command.ts';

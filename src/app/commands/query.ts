@@ -1,3 +1,5 @@
+/** `dsdebug query`: runs the tool `query_logs`. */
+
 import { UserError } from '#common/user-error';
 import { queryLogsTool } from '../tools/query-logs.ts';
 import { logPaths, readArguments, toolCommand } from './tool-command.ts';

@@ -1,3 +1,8 @@
+/**
+ * The options of `dsdebug race`, which interleaves the steps of two commands to find a race between them.
+ * `record/run-race.ts` runs it, and is loaded only then.
+ */
+
 import type { CommandSpec } from './define-command.ts';
 
 export const command: CommandSpec = {

@@ -1,3 +1,8 @@
+/**
+ * The options of `dsdebug record`, which runs a command with its services and saves their output and telemetry. The
+ * code in `record/` runs it, and is loaded only then.
+ */
+
 import type { CommandSpec } from './define-command.ts';
 import { SYSTEM_OPTIONS } from './record/options.ts';
 

@@ -1,3 +1,8 @@
+/**
+ * Runs a tool for a command, and adapts it to a terminal: a progress bar, colors, and shell commands in place of
+ * suggested tool calls.
+ */
+
 import { styleText } from 'node:util';
 import type { z } from 'zod';
 import type { KeptAnalysis } from '#analysis/diagnosis/memory/kept-analysis';
@@ -84,6 +89,7 @@ async function startProgress(terminal: Terminal): Promise<Progress> {
     hideCursor: true,
     clearOnComplete: true,
   });
+  // A run that ends within half a second shows no bar, which would only flicker.
   const drawAfterMs = performance.now() + 500;
   let drawn = false;
   return {

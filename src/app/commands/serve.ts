@@ -1,3 +1,8 @@
+/**
+ * The options of `dsdebug serve`. The server itself is in `stdio-server.ts`, and is loaded only when the command
+ * runs.
+ */
+
 import type { OptionSpec } from '#common/safety/command-line';
 import type { CommandSpec } from './define-command.ts';
 

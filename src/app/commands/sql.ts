@@ -1,3 +1,5 @@
+/** `dsdebug sql`: runs the tool `query_sql`. The query may also be given without `--sql`, among the paths. */
+
 import { querySqlTool } from '../tools/query-sql.ts';
 import { logPaths, toolCommand } from './tool-command.ts';
 

@@ -1,3 +1,9 @@
+/**
+ * Runs the MCP server as a process: reads its settings, starts its worker thread and shuts both down. The *host* is
+ * the application that started the server. A *source* is a system to fetch telemetry from, a *capture* is a stored
+ * download, and a *system* here is a set of programs on which the user allows experiments.
+ */
+
 import { realpathSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
@@ -25,7 +31,10 @@ const SHUTDOWN_GRACE_MS = 1500;
 /** How long a canceled experiment may take to end its programs and finish its recording. */
 const EXPERIMENT_GRACE_MS = 10_000;
 
-/** A script calls at once and gains nothing from a warm-up. A model takes seconds to make its first call. */
+/**
+ * The wait before the warm-up, which analyzes example logs to compile the code. A script calls at once and gains
+ * nothing from it, while a model takes seconds to make its first call.
+ */
 const WARM_UP_DELAY_MS = 500;
 
 /** V8 would let the young generation grow to several times this size, which takes 50 MB more and is no faster. */

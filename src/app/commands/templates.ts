@@ -1,3 +1,8 @@
+/**
+ * `dsdebug templates`: lists the *templates* of a log, which are its messages with the variable words replaced, as
+ * in `login of <*> failed`.
+ */
+
 import { highestFirst, increment } from '#common/counting';
 import { sanitizeLine } from '#common/safety/safe-output';
 import { UserError } from '#common/user-error';
@@ -44,7 +49,7 @@ export const command: CommandSpec = {
   },
 };
 
-/** Templates do not depend on the time zone, but an invalid one is an error as in the other commands. */
+/** Templates do not depend on the time zone, but an invalid zone is an error, as in the other commands. */
 function checkTimezoneOption(input: CommandInput): void {
   try {
     checkTimezone(input.text('timezone'));

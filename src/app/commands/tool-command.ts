@@ -11,14 +11,14 @@ import { runTool } from './run-tool.ts';
 
 export const JSON_OPTION: OptionSpec = { type: 'boolean', help: 'Print the answer as JSON' };
 
-/** Arguments that the tool has yet to check. It converts the text of a number or a boolean. */
+/** Arguments that the tool has yet to check. The tool converts numbers and booleans that are given as text. */
 type RawArguments<Input extends z.ZodObject> = { [Name in keyof Input['shape']]?: unknown };
 
 interface ToolCommandSpec<Input extends z.ZodObject, Output extends z.ZodObject>
   extends Omit<CommandSpec, 'options' | 'run'> {
   /** The arguments that have no flag, besides those in `operandNames`. */
   except?: readonly string[];
-  /** In addition to those of the tool. */
+  /** The command's own options, in addition to those of the tool. */
   options?: CommandSpec['options'];
   /** The arguments that are not the plain value of a flag, such as operands. */
   read?(input: CommandInput, terminal: Terminal): RawArguments<Input> | Promise<RawArguments<Input>>;

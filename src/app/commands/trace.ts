@@ -1,3 +1,5 @@
+/** `dsdebug trace`: runs the tool `reconstruct_trace`. */
+
 import { reconstructTraceTool } from '../tools/reconstruct-trace.ts';
 import { logPaths, toolCommand } from './tool-command.ts';
 

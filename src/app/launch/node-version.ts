@@ -1,6 +1,12 @@
-// Every entry point runs this before the program loads, so it uses only what old versions of Node.js can parse.
+/**
+ * Checks that the running Node.js is supported. Every entry point runs this before the program loads, so it uses
+ * only syntax that old versions can parse.
+ */
 
-/** Earlier releases silently drop all but the first frame of a zstd file. It is `engines.node` of package.json. */
+/**
+ * The oldest supported release, equal to `engines.node` in package.json. Earlier releases silently drop all but the
+ * first frame of a zstd file.
+ */
 const OLDEST = '26.10';
 
 /** One sentence on why this Node.js cannot run the program; undefined if it can. */

@@ -1,6 +1,7 @@
 /**
- * Loads the built program. As one script with V8's compiled code beside it, a small analysis takes two thirds of the time
- * that it does as modules. Node's own cache has only the code that runs at the top of a module.
+ * Loads the built program as one script, with the code that V8 compiled for it during the build. A small analysis
+ * then takes two thirds of the time that it takes with separate modules. Node's own compile cache would hold only
+ * the code that runs at the top of a module.
  */
 
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';

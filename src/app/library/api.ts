@@ -1,4 +1,7 @@
-/** The functions of the library. What they need is loaded at the first call, so that importing one costs a test little. */
+/**
+ * The public functions of the library. Their implementation is loaded at the first call, so that importing the
+ * library costs a test little time.
+ */
 
 import type { z } from 'zod';
 import type { analyzeLogsPageOutput } from '#analysis/diagnosis/answer-schema';

@@ -1,4 +1,7 @@
-/** What the functions of `api.ts` do. */
+/**
+ * Implements the library's functions, which `api.ts` declares and loads on first use. Most check their options and
+ * run the same tool as the MCP server does.
+ */
 
 import { resolve } from 'node:path';
 import { z } from 'zod';
@@ -121,7 +124,7 @@ export async function openMemory(options?: OpenMemoryOptions): Promise<Memory> {
   };
 }
 
-/** Shared by all calls, so that an `analysis_id` works in later ones. */
+/** Shared by all calls, so that an `analysis_id` works in later calls. */
 const analyses = createAnalysisStore<KeptAnalysis>();
 const tables = new KeptTables<TableLoad>();
 

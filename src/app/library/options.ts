@@ -1,4 +1,7 @@
-/** What the functions of the library take beside their arguments, and the memory that one of them gives. */
+/**
+ * The options of the library's functions, and the `Memory` that `openMemory` returns, which stores the results of
+ * past investigations.
+ */
 
 import type * as types from './types.ts';
 

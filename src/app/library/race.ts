@@ -1,3 +1,8 @@
+/**
+ * The library's `race()`. It loads its implementation outside the test runner's sandbox, with the thread's real
+ * `process`.
+ */
+
 import { fileURLToPath } from 'node:url';
 import { runInThisContext } from 'node:vm';
 import { builtFile } from '#common/package-files';

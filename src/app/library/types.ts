@@ -1,6 +1,7 @@
 /**
- * The arguments and the answer of each tool. They are derived from the tools' schemas and import nothing else, which keeps the .d.ts files few.
- * For the same reason, a tool that shares a file with its output schema is marked as internal.
+ * The library's types for the arguments and the answer of each tool. They are derived from the tools' schemas and
+ * import nothing else, so that few .d.ts files are shipped. For the same reason, a tool that shares a file with its
+ * output schema is marked as internal.
  */
 import type { z } from 'zod';
 import type { analyzeLogsOutput } from '#analysis/diagnosis/answer-schema';

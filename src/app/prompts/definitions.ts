@@ -1,3 +1,8 @@
+/**
+ * The server's MCP *prompts*: workflows that a user starts by name, each of which tells the model which tools to
+ * call and in which order.
+ */
+
 import { MAX_SYMPTOM_CHARS } from '#analysis/diagnosis/arguments';
 
 /** An argument that a person fills in. */

@@ -1,3 +1,8 @@
+/**
+ * Answers `prompts/get`: finds an MCP prompt, a workflow that a user starts by name, and checks and fills in its
+ * arguments.
+ */
+
 import { nearestName } from '#common/nearest-name';
 import { UserError } from '#common/user-error';
 import { PROMPTS, type PromptText } from './definitions.ts';

@@ -1,3 +1,8 @@
+/**
+ * Lists, reads and completes the server's MCP *resources*: Markdown documents with a `dsdebug://` URI. A *provider*
+ * serves the resources under one URI or URI template.
+ */
+
 import { nearestName } from '#common/nearest-name';
 import { sanitize, sanitizeLines } from '#common/safety/safe-output';
 import { UserError } from '#common/user-error';
@@ -47,6 +52,7 @@ export function listTemplates(): (ResourceListing & { uriTemplate: string })[] {
 }
 
 const VARIABLE = /\{(\w+)\}$/;
+/** MCP allows at most 100 values in a completion. */
 const MAX_COMPLETIONS = 100;
 
 /** The variable in a provider's URI template; undefined for a fixed URI. */

@@ -1,3 +1,8 @@
+/**
+ * The *providers* of the server's MCP resources. Each serves one kind of Markdown document under a `dsdebug://`
+ * URI: known failures, guides, analyses, and *memories*, which are stored results of past investigations.
+ */
+
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import type { AnalysisContext } from '#analysis/diagnosis/memory/kept-analysis';
 import { findAnalysis } from '#analysis/diagnosis/restore-analysis';

@@ -1,3 +1,8 @@
+/**
+ * The worker thread's side of the MCP server. It runs the calls that the main thread sends, and reports their
+ * progress and results. An *interim* answer is a rough result that the main thread uses if it has to stop the call.
+ */
+
 import type { MessagePort } from 'node:worker_threads';
 import { errorMessage } from '#common/errors';
 import { watchTemporaryFiles } from '#common/safety/output-file';
@@ -59,7 +64,10 @@ function controlOf(request: RunMessage, controller: AbortController, send: Send)
   };
 }
 
-/** The controller's signal, with a `throwIfAborted` that also reads the shared flag and so needs no event loop. */
+/**
+ * The controller's signal, with a `throwIfAborted` that also reads the flag that the main thread sets in shared
+ * memory. Synchronous code thus notices a cancellation.
+ */
 function sharedSignal(controller: AbortController, canceled: Int32Array): AbortSignal {
   const { signal } = controller;
   signal.throwIfAborted = () => {

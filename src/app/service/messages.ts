@@ -1,3 +1,9 @@
+/**
+ * The messages between the MCP server's main thread and the worker thread that runs its tools. An `interim` answer
+ * is a rough result, which is used if the call has to be stopped. A `warm-up` makes the worker load and compile its
+ * code early.
+ */
+
 import type { InputOf, OutputOf, RequestName } from './service.ts';
 
 /** What the server's thread sends to its worker. */

@@ -9,7 +9,7 @@ export const MAX_REQUEST_BYTES = 10 * 1024 * 1024;
 const EDGE_BYTES = 1024;
 const LINE_FEED = 0x0a;
 
-/** A request that was dropped; `id` is undefined where it has none near its start or end. */
+/** A request that was dropped. `id` is undefined if no id was found near the start or the end of the request. */
 export interface OversizedRequest {
   id: string | number | undefined;
   bytes: number;
@@ -55,8 +55,9 @@ export function limitRequests(
 }
 
 /**
- * The top-level `id` of a JSON object of which only both ends are known. An end that is cut at a comma and closed with
- * one brace parses only if the comma is at the top level, so an `id` inside the parameters is never taken.
+ * The top-level `id` of a JSON object of which only the start and the end are known. Each part is cut at a comma
+ * and completed with one brace. That parses only if the comma is at the top level, so an `id` inside the parameters
+ * is never taken.
  */
 function recoverId(head: string, tail: string): OversizedRequest['id'] {
   const candidates = [

@@ -1,3 +1,8 @@
+/**
+ * The *service*: the part of the MCP server that runs tools, reads resources and keeps state between calls. It
+ * takes and returns plain data, so that it can run in a worker thread.
+ */
+
 import { pathToFileURL } from 'node:url';
 import type { KeptAnalysis } from '#analysis/diagnosis/memory/kept-analysis';
 import { createAnalysisStore } from '#analysis/query/analysis-store';

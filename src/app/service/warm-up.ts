@@ -1,3 +1,5 @@
+/** Warms up the server's worker thread while it waits for its first call, so that this call is faster. */
+
 import { fileURLToPath } from 'node:url';
 import { packageFile } from '#common/package-files';
 

@@ -1,3 +1,8 @@
+/**
+ * The main thread's side of the MCP server's worker thread: sends it calls, cancels them, and replaces a worker
+ * that hangs or dies. A *host* is the application that started the server. A call's *budget* is its time limit.
+ */
+
 import { addAbortListener } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Worker } from 'node:worker_threads';
@@ -14,7 +19,10 @@ const CANCEL_GRACE_MS = 800;
 /** How long canceled calls may take to stop before the process ends. */
 const CLOSE_GRACE_MS = 200;
 
-/** How long after its deadline a call is given up. With the default budget, that is just before hosts do. */
+/**
+ * How long after its deadline a call is given up. With the default budget of 45 s that makes 58 s, just before
+ * hosts give up at about 60 s.
+ */
 const MAX_OVERRUN_MS = 13_000;
 const MAX_TIMER_MS = 2 ** 31 - 1;
 const OVERRUN =
@@ -27,7 +35,7 @@ interface PendingCall {
   resolve(output: OutputOf<RequestName>): void;
   reject(error: unknown): void;
   isCanceled: boolean;
-  /** What it has offered as its answer in case it is given up. */
+  /** The rough answer that the call has offered, for use if the call is given up. */
   interim?: OutputOf<RequestName>;
 }
 
@@ -49,7 +57,7 @@ export class WorkerService implements Service {
   readonly #held = new Set<PendingCall>();
   /** The exit of every worker that is still alive, including terminated ones. */
   readonly #exits = new Set<Promise<void>>();
-  /** Runs while the worker has only canceled calls. */
+  /** The timer that replaces the worker. It runs while the worker has only canceled calls. */
   #grace: NodeJS.Timeout | undefined;
   #lastId = 0;
   /** Set by the first call, and on closing. */
@@ -57,8 +65,9 @@ export class WorkerService implements Service {
 
   /**
    * @param start starts a worker that runs `answerCalls`
-   * @param local lists the resources while no worker has had a call, because hosts ask for them when they connect.
-   * It also runs the experiments: in the worker, an analysis would delay the messages that pass their taps.
+   * @param local a service in this thread. It lists the resources while no worker has had a call, because hosts ask
+   * for them when they connect. It also runs experiments, which forward the messages of the user's programs: in the
+   * worker, an analysis would delay those messages.
    */
   constructor(start: () => Worker, local: Service) {
     this.#start = start;
@@ -96,7 +105,7 @@ export class WorkerService implements Service {
     return (await output.finally(() => clearTimeout(overrun))) as OutputOf<Name>;
   }
 
-  /** Starts the worker and lets it prepare for the first call, until that arrives. Does nothing after it. */
+  /** Starts the worker and lets it prepare until the first call arrives. Does nothing after the first call. */
   warmUp(): void {
     if (this.#worker !== undefined || Atomics.load(this.#warmUpCanceled, 0) === 1) return;
     try {
@@ -119,7 +128,10 @@ export class WorkerService implements Service {
     await Promise.all(this.#exits);
   }
 
-  /** Stops a call that has run far past its deadline. It fails only if it has offered no answer. */
+  /**
+   * Stops a call that has run far past its deadline. The caller gets the interim answer if there is one, or else an
+   * error.
+   */
   #giveUp(call: PendingCall): void {
     if (call.interim !== undefined) call.resolve(call.interim);
     this.#cancel(call, new UserError(OVERRUN));
@@ -134,7 +146,10 @@ export class WorkerService implements Service {
     this.#dispatch();
   }
 
-  /** Sends the held calls, unless only canceled calls keep the worker busy. It is then replaced if they do not stop. */
+  /**
+   * Sends the held calls to the worker. If only canceled calls keep the worker busy, it waits instead, and replaces
+   * the worker unless those calls stop in time.
+   */
   #dispatch(): void {
     if (this.#running.size > 0 && this.#running.values().every(({ isCanceled }) => isCanceled)) {
       this.#grace ??= setTimeout(() => {

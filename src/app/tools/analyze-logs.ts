@@ -1,3 +1,8 @@
+/**
+ * The tool `analyze_logs`, which diagnoses a system from its telemetry. The work is in `analysis/diagnosis`, which
+ * is loaded at the first call. The *page* is the answer as text.
+ */
+
 import { analyzeLogsToolOutput } from '#analysis/diagnosis/answer-schema';
 import { type AnalyzeArguments, analyzeLogsInput } from '#analysis/diagnosis/arguments';
 import { UserError } from '#common/user-error';
@@ -48,7 +53,7 @@ async function interimAnswer(context: ToolContext): Promise<Pick<ToolContext, 'o
   };
 }
 
-/** The paths to read; pasted text gets one that follow-up calls can name. */
+/** The paths to read. Pasted text is given a path, so that follow-up calls can name it. */
 async function inputPaths({ paths, text }: AnalyzeArguments): Promise<string[]> {
   if (text === undefined && paths !== undefined) return paths;
   if (text === undefined) {

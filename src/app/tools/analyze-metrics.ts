@@ -1,3 +1,5 @@
+/** The tool `analyze_metrics`. The work is in `analysis/metrics`, which is loaded at the first call. */
+
 import { analyzeMetricsOutput } from '#analysis/metrics/answer-schema';
 import { analyzeMetricsInput } from '#analysis/metrics/arguments';
 import { withoutDefaults } from '#common/arguments';

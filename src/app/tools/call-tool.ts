@@ -1,3 +1,8 @@
+/**
+ * The path that every tool call takes, from the server, the command line or the library. It *sanitizes* each answer
+ * and error, which means masking secrets and removing control characters, since they quote untrusted logs.
+ */
+
 import type { z } from 'zod';
 import { errorMessage } from '#common/errors';
 import { inProject } from '#common/project-folders';
@@ -76,8 +81,8 @@ const PATH_PARAMETER = /(?:^|_)paths?$/;
 const MAX_PROBLEM_CHARS = 800;
 
 /**
- * The tool with errors that explain misconfigured folders, since few users see a server's stderr. It only words errors:
- * `mayRead` enforces the limits. Calls without a path are unaffected.
+ * Wraps a tool so that its errors explain misconfigured folders, since few users see a server's stderr. The wrapper
+ * only words errors, while `mayRead` enforces the limits. Calls without a path are unaffected.
  */
 export function withFolderErrors(tool: ToolSpec, { baseFolder, problems }: FolderStatus): ToolSpec {
   if (problems.length === 0) return tool;

@@ -1,3 +1,8 @@
+/**
+ * The tool `check_history`. A *history* is a record of clients' operations and their results. The work is in
+ * `analysis/histories`, which is loaded at the first call.
+ */
+
 import { checkHistoryOutput } from '#analysis/histories/answer-schema';
 import { checkHistoryInput } from '#analysis/histories/arguments';
 import { withoutDefaults } from '#common/arguments';

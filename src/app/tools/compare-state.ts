@@ -1,3 +1,5 @@
+/** The tool `compare_state`. The work is in `analysis/state`, which is loaded at the first call. */
+
 import { compareStateOutput } from '#analysis/state/answer-schema';
 import { compareStateInput } from '#analysis/state/arguments';
 import { withoutDefaults } from '#common/arguments';

@@ -1,3 +1,8 @@
+/**
+ * The types with which a *tool* is declared: an operation with schemas for its arguments and its answer, which the
+ * MCP server, the command line and the library all offer.
+ */
+
 import type { z } from 'zod';
 import type { AnalysisContext } from '#analysis/diagnosis/memory/kept-analysis';
 import type { MarkdownStyle } from '#common/safety/markup';
@@ -8,7 +13,10 @@ import type { SourceConfig } from '#sources/source';
 export interface ToolContext extends AnalysisContext {
   /** Whether a model reads the answer, as over MCP. Some tools then default to a shorter form. */
   isForModel?: boolean;
-  /** The lines of the pattern catalog that this MCP connection has got. */
+  /**
+   * The one-line summaries of failure patterns that this MCP connection has already received, so that they are not
+   * sent again.
+   */
   listedSigns?: Set<string>;
   /** The sources that the user configured. */
   sources?: readonly SourceConfig[];
@@ -21,7 +29,10 @@ export interface ToolContext extends AnalysisContext {
 /** What a handler returns. `data` may hold raw log text, which `callTool` sanitizes. */
 export interface ToolResult<Data extends object = object> {
   data: Data;
-  /** The text of an answer that is not `data` as `renderAnswer` writes it. It must be sanitized already. */
+  /**
+   * Renders the answer's text, for a tool that does not leave that to `renderAnswer`. The text must already be
+   * sanitized.
+   */
   page?: (style: MarkdownStyle) => string;
   /** The absolute path of a report or page that the call wrote. The server links to it. */
   written?: string | undefined;

@@ -1,3 +1,8 @@
+/**
+ * The tool `fetch_telemetry`, which downloads from a *source*, such as Loki, into a *capture*, a folder of plain
+ * files. The work is in `sources`, which is loaded at the first call.
+ */
+
 import { fetchTelemetryOutput } from '#sources/answer-schema';
 import { fetchTelemetryInput } from '#sources/arguments';
 import { defineTool, toolResult } from './define-tool.ts';

@@ -1,3 +1,5 @@
+/** The tool `find_differences`. The work is in `analysis/differences`, which is loaded at the first call. */
+
 import { findDifferencesInput, findDifferencesOutput } from '#analysis/differences/arguments';
 import { defineTool, toolResult } from './define-tool.ts';
 

@@ -1,3 +1,8 @@
+/**
+ * The list of the MCP server's tools, and the instructions that tell a model when to use each. A *host* is the
+ * application that connects the model to the server.
+ */
+
 import { sanitizeLine } from '#common/safety/safe-output';
 import { listAndCount } from '#common/shorten';
 import { analyzeLogsTool } from './analyze-logs.ts';
@@ -41,7 +46,10 @@ export const TOOLS: readonly ToolSpec[] = [
   memoryStatsTool,
 ];
 
-/** A server starts nothing unless its user named systems. */
+/**
+ * A server's tools. `run_experiment` starts programs, so it is offered only if the user named systems for it in
+ * `DSDEBUG_SYSTEMS`.
+ */
 export function toolsOf(hasSystems: boolean): readonly ToolSpec[] {
   return hasSystems ? [...TOOLS, runExperimentTool] : TOOLS;
 }

@@ -1,3 +1,9 @@
+/**
+ * Converts the tools' Zod schemas to the JSON Schema of `tools/list`, kept small because a model has to read it.
+ * *Secondary* fields are those that `answer-fields.ts` marks to be left out. A *host* is the application that
+ * connects the model to the server.
+ */
+
 import { z } from 'zod';
 
 /** The part of JSON Schema that tools use. */
@@ -39,7 +45,10 @@ function relax(node: JsonSchema): void {
   if (node.items) relax(node.items);
 }
 
-/** The JSON Schema of a zod object, without keywords that tell a model nothing, or with all that an error must name. */
+/**
+ * The JSON Schema of a Zod object. For a `listing` it lacks keywords that tell a model nothing. For `errors` it
+ * keeps every limit that an error message may have to name.
+ */
 export function toJsonSchema(schema: z.ZodObject, purpose: 'listing' | 'errors' = 'listing'): ObjectSchema {
   const { $schema: _dialect, ...rest } = z.toJSONSchema(schema, {
     io: 'input',

@@ -1,3 +1,5 @@
+/** The server's own diagnostic log, as opposed to the logs that it analyzes. */
+
 import type { Logger } from 'pino';
 
 let logger: Promise<Logger> | undefined;

@@ -1,3 +1,8 @@
+/**
+ * The tool `match_failure_pattern`, which finds the known failures (*patterns*) that fit some symptoms, and the
+ * stored *memories* of past investigations for each. The work is in `analysis/match`.
+ */
+
 import { matchFailurePatternOutput } from '#analysis/match/answer-schema';
 import { matchFailurePatternInput } from '#analysis/match/arguments';
 import { UserError } from '#common/user-error';

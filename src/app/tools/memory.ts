@@ -1,3 +1,8 @@
+/**
+ * The `memory_*` tools. A *memory* is a stored result of a past investigation. The work is in `src/memory`, which
+ * is loaded at the first call.
+ */
+
 import { DEFAULT_MAX_BYTES } from '#common/arguments';
 import { formatTime, iso } from '#common/iso';
 import { UserError } from '#common/user-error';

@@ -1,3 +1,5 @@
+/** Checks a tool's arguments, and words the errors so that a model can correct its call. */
+
 import type { z } from 'zod';
 import { nearestName, unknownValue } from '#common/nearest-name';
 import { counted, plural } from '#common/plural';

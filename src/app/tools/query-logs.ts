@@ -1,10 +1,15 @@
+/** The tool `query_logs`. The work is in `analysis/query`, which is loaded at the first call. */
+
 import { queryLogsOutput } from '#analysis/query/answer-schema';
 import { type QueryArguments, queryLogsInput } from '#analysis/query/arguments';
 import { withoutDefaults } from '#common/arguments';
 import { UserError } from '#common/user-error';
 import { defineTool, toolResult } from './define-tool.ts';
 
-/** The arguments that go with `around`. Any other would hide lines around the one that is asked for. */
+/**
+ * The arguments that may be combined with `around`. Any other is a filter or a summary, and would hide some of the
+ * surrounding lines.
+ */
 const WITH_AROUND: ReadonlySet<string> = new Set<keyof QueryArguments>([
   'analysis_id',
   'paths',

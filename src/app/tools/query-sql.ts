@@ -1,3 +1,5 @@
+/** The tool `query_sql`. The work is in `analysis/sql`, which is loaded at the first call. */
+
 import { z } from 'zod';
 import { querySqlInput } from '#analysis/sql/arguments';
 import { FUNCTIONS, TABLE_NAMES, tableSignature } from '#analysis/sql/tables';

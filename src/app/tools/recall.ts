@@ -1,4 +1,9 @@
-/** How the tools that diagnose use the memory. It is loaded only when a call needs it. */
+/**
+ * Carries data between the diagnosis and the *memories* (stored results of past investigations), whose modules do
+ * not import each other. A memory's *fingerprint* holds the log lines by which a later analysis recognizes the same
+ * incident or system. A *baseline* is a memory of a healthy run, whose lines count as *normal*. The memory's code
+ * is loaded only when a call needs it.
+ */
 
 import type { AnalysisContext } from '#analysis/diagnosis/memory/kept-analysis';
 import type { RecalledMemory } from '#common/answer-fields';
@@ -10,7 +15,7 @@ import type { UpdateArguments } from '#memory/arguments';
 import type { Learned } from '#memory/edit';
 import type { RecallQuery } from '#memory/recall';
 
-/** The part of an answer that memories may take. */
+/** The share of an answer's size that memories may take. */
 export const MEMORY_SHARE = 0.15;
 
 export async function recallNormals(): Promise<KnownNormal[]> {
@@ -21,7 +26,10 @@ export async function hasMemories(): Promise<boolean> {
   return (await import('#memory/connection')).hasStore();
 }
 
-/** The memories of an incident, within their share of an answer. Later ones lose their text first. */
+/**
+ * The memories that resemble an incident, within their share of an answer. If room is short, later memories are
+ * shortened or dropped first.
+ */
 export async function recallRows(query: RecallQuery, maxBytes: number): Promise<RecalledMemory[]> {
   const { briefly, recallMemories } = await import('#memory/recall');
   const recalled = await recallMemories(query);
@@ -31,7 +39,10 @@ export async function recallRows(query: RecallQuery, maxBytes: number): Promise<
   return leadingRows([...whole, ...recalled.slice(whole.length).map(briefly)], room, (row) => row);
 }
 
-/** The arguments of a write, with what they say of a project's patterns and of an analysis. */
+/**
+ * The arguments of `memory_create` or `memory_update`, with links to the project's own failure patterns marked as
+ * such, and with what is `learned` from a linked analysis.
+ */
 export async function withLinked<Fields extends Linking>(
   fields: Fields,
   context: AnalysisContext,
@@ -49,8 +60,8 @@ export async function withLinked<Fields extends Linking>(
 type Linking = Pick<UpdateArguments, 'links' | 'baseline' | 'expected' | 'force'>;
 
 /**
- * What a memory stores of the first analysis that it is linked to.
- * @throws UserError if it is to be a baseline and cannot be one.
+ * The fingerprint, and perhaps the baseline, that a memory takes from the first analysis that it links to.
+ * @throws UserError if `baseline` is set and the analysis cannot be a baseline.
  */
 async function learnFromAnalysis(
   { links = [], baseline, expected, force }: Linking,

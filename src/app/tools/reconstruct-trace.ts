@@ -1,3 +1,8 @@
+/**
+ * The tool `reconstruct_trace`. The work is in `analysis/traces`, which is loaded at the first call. The *page* is
+ * the answer as text.
+ */
+
 import { reconstructTraceToolOutput } from '#analysis/traces/answer-schema';
 import { reconstructTraceInput, type TraceArguments } from '#analysis/traces/arguments';
 import { DEFAULT_MAX_BYTES, withoutDefaults } from '#common/arguments';

@@ -1,3 +1,8 @@
+/**
+ * The tool `run_experiment`, which runs the user's programs under injected faults. The work is in
+ * `experiments/tool`, which is loaded at the first call.
+ */
+
 import { runExperimentInput, runExperimentOutput } from '#experiments/arguments';
 import { defineTool, toolResult } from './define-tool.ts';
 

@@ -1,3 +1,10 @@
+/**
+ * The catalog: the built-in knowledge about failures, which is written as YAML in `patterns/`. A *signal* is an
+ * event that logs report, such as `peer-unreachable`, with the *phrases* that systems use for it. A *failure
+ * pattern* describes a known failure, its signals and its remedies. A *slug* is a pattern's id. The build stores
+ * the catalog as one JSON file, so that a start needs no YAML parser.
+ */
+
 import type { CoordinationEntry } from './coordination-schema.ts';
 import type { PatternId, Signal } from './names.ts';
 import type { PatternEntry } from './pattern-schema.ts';

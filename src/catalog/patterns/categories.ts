@@ -1,3 +1,5 @@
+/** The categories and severities by which the catalog (`patterns/`) classifies known failures. */
+
 /** The folders of the catalog, one per area of failure. They are also the values of the `check` argument. */
 export const CATEGORIES = [
   'consensus',

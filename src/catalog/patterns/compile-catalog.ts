@@ -1,3 +1,8 @@
+/**
+ * The build step that validates the catalog of known failures (YAML in `patterns/`) and writes it as one JSON file,
+ * which loads faster.
+ */
+
 import { realpathSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { builtFile, packageFile } from '#common/package-files';

@@ -1,3 +1,9 @@
+/**
+ * The schema of `patterns/coordination.yaml`: the words by which logs report work on tasks and replicas. An *event*
+ * is what happened, such as a claim. A *name* says what a value is, such as a task or a version. A *qualifier* is a
+ * word that changes the meaning of a name.
+ */
+
 import * as z from 'zod';
 
 const phrases = z.array(z.string().regex(/^[a-z0-9]+(?: [a-z0-9]+)?$/, 'must be one or two lowercase words'));

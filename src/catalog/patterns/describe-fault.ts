@@ -1,3 +1,8 @@
+/**
+ * Words the experiment with which a user can provoke a known failure (a *pattern* of the catalog) in their own
+ * system: the faults to inject, the scenario to run and what to assert.
+ */
+
 import type { PatternFault } from './pattern-schema.ts';
 
 /** A pattern's experiment as a short paragraph. */

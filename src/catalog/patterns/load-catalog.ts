@@ -1,3 +1,5 @@
+/** Loads the catalog of known failures and their log phrases, once for each thread. */
+
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { builtFile, packageFile } from '#common/package-files';

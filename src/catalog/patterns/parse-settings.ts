@@ -1,9 +1,10 @@
-/** Reads YAML that a user wrote for one call, such as a system file or a fault. */
+/** Validates settings that a user gave for one call, such as a system file or a fault, and words the errors. */
 
 import type * as z from 'zod';
 import { UserError } from '#common/user-error';
 import { readYaml } from './read-yaml.ts';
 
+/** YAML aliases can nest, so without a limit a small file could expand to a huge value. */
 const MAX_ALIASES = 100;
 const PROBLEMS_SHOWN = 5;
 

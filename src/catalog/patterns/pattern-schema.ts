@@ -1,3 +1,9 @@
+/**
+ * The schemas of the two files of a *failure pattern*: the catalog's description of one known failure, with its
+ * signs and remedies. A *signal* is an event that logs report, defined in `patterns/signals`. A *finding* is a
+ * pattern that an analysis reports, and its *culprit* is the node at fault.
+ */
+
 import * as z from 'zod';
 import { ACTION_NAMES } from '#common/fault';
 import type { Category } from './categories.ts';

@@ -1,3 +1,9 @@
+/**
+ * Summarizes the catalog's *phrases*: the wordings by which logs report a *signal*, which is an event such as
+ * `peer-unreachable`. The *anchor* of a phrase is a literal that each of its matches contains. An `unless` phrase
+ * cancels its signal.
+ */
+
 import { parsePhrase, phraseAnchor } from './phrase.ts';
 import type { SignalEntry } from './signal-schema.ts';
 

@@ -1,4 +1,11 @@
 /**
+ * Parses *phrases*: the small pattern language in which the catalog describes log text, as in `connect to <peer>
+ * ... timed out`. `...` is a *gap* that matches any text, and `<peer>` is a *capture* that reads a value. The
+ * *anchor* of a phrase is the start of its longest literal. Unlike a regular expression, a phrase always matches in
+ * linear time.
+ */
+
+/**
  * The captures of a phrase. Directly after a gap, `ms` and `bytes` need a unit.
  * - `ms`: a duration in milliseconds, with or without a unit (`2.5s`, `1m2s`, `120µs`, `PT30S`, `250`)
  * - `s`: a bare number of seconds
@@ -144,7 +151,7 @@ export function phraseAnchor(phrase: Phrase): string {
   return literalParts(phrase).longest.slice(0, MAX_ANCHOR_CHARS);
 }
 
-/** The first literal of a phrase, and the first of its longest. */
+/** The first literal of a phrase, and its longest literal (the earliest, if several are equally long). */
 export function literalParts({ segments }: Phrase): { head: string; longest: string } {
   let head = '';
   let longest = '';

@@ -1,3 +1,8 @@
+/**
+ * The schema of `patterns/products.yaml`: the names of known servers, and the log text from which an analysis
+ * learns the addresses and ports of a log's *writer*, the process that wrote it.
+ */
+
 import * as z from 'zod';
 import { parseRegexEntry, REGEX_ENTRY } from './regex-entry.ts';
 import { slug } from './signal-schema.ts';

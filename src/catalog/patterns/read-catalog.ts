@@ -1,3 +1,8 @@
+/**
+ * Reads and validates the YAML sources of the catalog: its *signals* (events that logs report), its *failure
+ * patterns* (known failures) and its word lists. Errors are collected, so that an author sees them all at once.
+ */
+
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type * as z from 'zod';

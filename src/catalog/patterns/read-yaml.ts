@@ -1,3 +1,5 @@
+/** Reads YAML against a Zod schema, and reports each error with its line and key, so that the author can find it. */
+
 import { EVENT_ID, getScalarValue, load, parseEvents, YAMLException } from 'js-yaml';
 import type * as z from 'zod';
 

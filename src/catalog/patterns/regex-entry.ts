@@ -1,4 +1,7 @@
-// Kept apart from the schema, so that an analysis does not load it.
+/**
+ * Parses the regular expressions that the catalog's YAML writes as `/.../`. This file is apart from the schemas, so
+ * that an analysis can use it without loading them.
+ */
 
 /** A catalog entry that is a regular expression. */
 export const REGEX_ENTRY = /^\/(.+)\/(i?)$/;

@@ -1,8 +1,11 @@
+/** Renders a failure pattern, the catalog's description of a known failure, as a page to read. */
+
 import { counted } from '#common/plural';
 import { codeBlock, joinParts, listSection, section } from '#common/safety/markup';
 import { describeFault } from './describe-fault.ts';
 import type { PatternEntry, Reason } from './pattern-schema.ts';
 
+/** The catalog lists many phrasings of each symptom for matching. A reader needs only a sample. */
 const MAX_SYMPTOMS = 20;
 
 /** Renders a failure pattern as Markdown, in the order needed during an incident. */

@@ -1,3 +1,8 @@
+/**
+ * The schema of `patterns/runners.yaml`, which describes the output of test runners such as pytest. Each regular
+ * expression gives a line a *role*, such as `fail` or `totals`. `catalog/tests/runner-reader.ts` acts on the roles.
+ */
+
 import * as z from 'zod';
 import { regexEntry } from './product-schema.ts';
 

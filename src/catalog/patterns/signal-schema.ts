@@ -1,3 +1,8 @@
+/**
+ * The schema of `patterns/signals/*.yaml`. A *signal* is an event that logs report, such as `peer-unreachable`. Its
+ * *phrases* are the wordings that systems use for it, in the syntax of `phrase.ts`.
+ */
+
 import * as z from 'zod';
 import type { PatternId, Signal } from './names.ts';
 import { expandPhrase, MAX_EXPANSION, PhraseError, parsePhrase } from './phrase.ts';

@@ -1,3 +1,5 @@
+/** Loads the reader of the catalog's YAML sources, but only if the build has not compiled the catalog to JSON. */
+
 import { existsSync } from 'node:fs';
 import { builtFile } from '#common/package-files';
 

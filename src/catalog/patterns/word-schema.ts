@@ -1,3 +1,8 @@
+/**
+ * The schemas of the catalog's word lists, with which descriptions of symptoms and the wording of log lines are
+ * understood.
+ */
+
 import * as z from 'zod';
 import { slug } from './signal-schema.ts';
 

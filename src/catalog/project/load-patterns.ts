@@ -1,3 +1,9 @@
+/**
+ * Loads a project's own *patterns*: YAML files in `.dsdebug/patterns`, each of which names a failure and the log
+ * text that shows it. The files come from a repository and are untrusted, so their number and size are limited. A
+ * *problem* here is a reason why a file is not used.
+ */
+
 import { createHash } from 'node:crypto';
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,9 +17,9 @@ export interface ProjectPatterns {
   readonly patterns: readonly ProjectPattern[];
   /** A sentence for each file that is not used. */
   readonly problems: readonly string[];
-  /** One for each entry that is used, but will hardly ever match. */
+  /** A sentence for each entry of a pattern's `match` list that is valid, but will hardly ever match. */
   readonly doubts: readonly string[];
-  /** The first problems, for an answer. */
+  /** The first problems and the first doubts, as warnings for an answer. */
   readonly warnings: readonly string[];
   /** Changes with the content of any file. */
   readonly version: string;
@@ -67,7 +73,9 @@ export async function loadProjectPatterns(context: ProjectContext): Promise<Proj
   return latest;
 }
 
-/** What lies beside `patterns` and looks as if it belonged in it. */
+/**
+ * The entries of `.dsdebug` that probably belong in `.dsdebug/patterns`: YAML files, and anything named `pattern`.
+ */
 function misplacedFiles(context: ProjectContext): string[] {
   try {
     return projectFolders(context, '.')

@@ -1,3 +1,8 @@
+/**
+ * Parses one of a project's own *patterns*: a YAML file in `.dsdebug/patterns` that names a failure. Each *entry*
+ * of its `match` list is a text or a `/regex/` that shows the failure in a log.
+ */
+
 import * as z from 'zod';
 import { errorMessage } from '#common/errors';
 import { sanitizeLine } from '#common/safety/safe-output';
@@ -9,7 +14,7 @@ import { patternName } from '../patterns/signal-schema.ts';
 
 /** A pattern from `.dsdebug/patterns`. Its title and advice are untrusted text. */
 export interface ProjectPattern extends Omit<z.infer<typeof projectFile>, 'match'> {
-  /** Its file, from `.dsdebug` on. */
+  /** The path of the pattern's file, starting with `.dsdebug`. */
   readonly file: string;
   readonly match: readonly string[];
   /** A sentence for each entry that will hardly ever match. */
@@ -36,12 +41,15 @@ const projectFile = z.strictObject({
 
 const FORM =
   'A pattern has id, title and match (a list of quoted texts), and may have advice, category and severity';
-/** These have no word in common, so an entry that matches both identifies nothing. */
+/** These two lines have no word in common, so an entry that matches both identifies nothing. */
 const UNRELATED_LINES = [
   '2024-01-15 10:30:45 INFO server is ready',
   'The quick brown fox jumps: 7 lazy dogs',
 ];
-/** Matching takes time in proportion to this size of an expression, which `{n}` multiplies. */
+/**
+ * The limit on the size of a compiled regular expression. Matching time grows with that size, which `{n}`
+ * multiplies.
+ */
 const MAX_INSTRUCTIONS = 1_000;
 
 /** The pattern in a file, or else a sentence on what is wrong with it. */
@@ -88,7 +96,7 @@ function whyUnlikely(entry: string, { instructions }: TextSearch): string | unde
     : undefined;
 }
 
-/** Its advice, marked as the project's text. None if it has none. */
+/** The pattern's advice, marked as the project's own text. Empty if the pattern has no advice. */
 export function adviceOf({ advice }: ProjectPattern): string[] {
   return advice === undefined ? [] : [`the project's pattern file says: "${advice}"`];
 }

@@ -1,3 +1,8 @@
+/**
+ * Normalizes a log line for comparison with the catalog's *phrases* (patterns of log text), so that case, spacing
+ * and JSON escapes do not matter. Positions in the normalized line can be mapped back to the original.
+ */
+
 import { partitionPoint } from '#common/binary-search';
 import { BACKSLASH, QUOTE, SPACE } from '#common/chars';
 
@@ -97,7 +102,10 @@ export class CanonicalLine {
   }
 }
 
-/** The index of the quote or white space letter that a run of backslashes escapes, or else of the first backslash. */
+/**
+ * The index of the `"`, `n`, `r` or `t` that a run of backslashes escapes, or else the index of the first
+ * backslash.
+ */
 function escapeEnd(source: Uint16Array, backslash: number): number {
   let after = backslash + 1;
   while (source[after] === BACKSLASH) after++;

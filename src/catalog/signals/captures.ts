@@ -1,3 +1,8 @@
+/**
+ * Reads the values of *captures*: placeholders such as `<ms>` or `<peer>` in the catalog's patterns of log text
+ * (see `patterns/phrase.ts`). The input is a line as lower-case character codes that end with a zero.
+ */
+
 import { COMMA, DOT, MINUS, SPACE } from '#common/chars';
 
 import { BYTES_PER_UNIT, MS_PER_UNIT } from '#common/units';
@@ -10,6 +15,7 @@ export interface CaptureValue extends Quantity {
   to: number;
 }
 
+/** A host name is never longer than this. */
 const MAX_NAME_CHARS = 255;
 /** No capture is longer: neither a name in quotation marks, nor a duration of several parts. */
 export const MAX_CAPTURE_CHARS = 400;
@@ -63,6 +69,7 @@ function trimmedEnd(codes: Uint16Array, from: number, to: number): number {
   let end = to;
   while (end > from) {
     const code = codes[end - 1] ?? 0;
+    // . : - / @ are trimmed, and so is ] unless the name starts with [
     const punctuation = code === 46 || code === 58 || code === 45 || code === 47 || code === 64;
     if (!punctuation && (code !== 93 || codes[from] === 91)) break;
     end--;
@@ -71,6 +78,7 @@ function trimmedEnd(codes: Uint16Array, from: number, to: number): number {
 }
 
 function isNameCode(capture: 'peer' | 'word' | 'any', code: number): boolean {
+  // 95, 45 and 46 are _ - and the dot. Codes from 128 on are outside ASCII.
   if (isAlphanumeric(code) || code === 95 || code === 45 || code === 46 || code >= 128) return true;
   if (capture === 'any') return code > 32;
   // : / @ % [ ]
@@ -80,6 +88,7 @@ function isNameCode(capture: 'peer' | 'word' | 'any', code: number): boolean {
   );
 }
 
+/** Whether the code is a double quote, a single quote or a backtick. */
 function isQuote(code: number | undefined): boolean {
   return code === 34 || code === 39 || code === 96;
 }
@@ -87,7 +96,7 @@ function isQuote(code: number | undefined): boolean {
 /** A parsed number. Instances are reused. */
 interface Quantity {
   value: number;
-  /** Whether it had a unit. */
+  /** Whether the number had a unit. */
   unit: boolean;
 }
 
@@ -108,6 +117,7 @@ const NANOS_TO = 1e12;
  * @returns its end, or -1; `quantity.value` is in milliseconds
  */
 function scanDuration(codes: Uint16Array, start: number, quantity: Quantity): number {
+  // An ISO 8601 duration starts with `pt`.
   const iso = codes[start] === 112 && codes[start + 1] === 116;
   let at = iso ? start + 2 : start;
   let total = 0;
@@ -145,6 +155,7 @@ function scanNumber(codes: Uint16Array, start: number, quantity: Quantity): numb
   if (codes[at] === DOT && isDigit(codes[at + 1])) {
     let scale = 1;
     for (at++; isDigit(codes[at]); at++) {
+      // Decimals after the ninth are skipped.
       if (scale >= 1e9) continue;
       value = value * 10 + (codes[at] ?? ZERO) - ZERO;
       scale *= 10;
@@ -211,6 +222,7 @@ function isDigit(code: number | undefined): boolean {
   return code !== undefined && code >= 48 && code <= 57;
 }
 
+/** Whether the code is a letter from `a` to `z`, or either form of `µ`. */
 function isUnitLetter(code: number | undefined): boolean {
   return code !== undefined && ((code >= 97 && code <= 122) || code === 0xb5 || code === 0x3bc);
 }

@@ -1,4 +1,7 @@
-/** The one matcher for the signals of the built-in catalog. Building its index is costly. */
+/**
+ * The shared matcher that finds the built-in catalog's *signals* (events such as `peer-unreachable`) in log
+ * records. Building its index is costly, so it is built once.
+ */
 
 import { once } from '#common/once';
 import { loadCatalog } from '../patterns/load-catalog.ts';

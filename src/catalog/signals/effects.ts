@@ -1,3 +1,8 @@
+/**
+ * Lists the *signals* (events that logs report) that are typical effects of some other problem, and so say little
+ * about the cause.
+ */
+
 import type { Signal } from '../patterns/names.ts';
 
 /** What nearly any problem leads to: timeouts, failed connections and requests, retries and restarts. */
@@ -17,7 +22,7 @@ export const EFFECT_SIGNALS: ReadonlySet<string> = new Set<Signal>([
 /** What a client logs once such effects pile up. */
 const BACKLOG_SIGNALS: readonly Signal[] = ['pool-exhausted', 'circuit-open', 'retries-exhausted'];
 
-/** Whether a line with these signals states such an effect, and nothing that could be its cause. */
+/** Whether a line has signals, and all of them are typical effects or follow from such effects. */
 export function isTypicalEffect(signals: readonly Signal[]): boolean {
   return (
     signals.length > 0 &&

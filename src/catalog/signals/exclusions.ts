@@ -1,3 +1,8 @@
+/**
+ * Recognizes where a *phrase* (log text that the catalog knows as a sign of an event) reports nothing: where the
+ * line negates it, where it is part of a path, and where the program only echoes its input.
+ */
+
 import { matchesAt } from '#common/text-search';
 
 /**
@@ -5,7 +10,10 @@ import { matchesAt } from '#common/text-search';
  * executor: 0`.
  */
 const COUNTED = '(?:[a-z]{3}s|[a-z]ed|lost|down|full|lag|skew|order)';
-/** The value must end its clause. In `write failed: 0 bytes written` and `failed: no route` it begins the reason. */
+/**
+ * A zero or a `no` negates only if it ends its clause. In `write failed: 0 bytes written` and `failed: no route` it
+ * begins the reason.
+ */
 const VALUE_ENDS = String.raw`(?=\\?"|[,;)}\]]|\.? {0,8}$|\. | {1,8}[\w.]{1,40}[=:])`;
 const IS = String.raw`\\?"? ?[=:] ?(?:\\?")?`;
 
@@ -59,6 +67,10 @@ const USER_TEXT_KEY =
 const CHAT_TURN = /"role": ?"(?:user|assistant|system)", ?"content": ?$/;
 /** The referrer and the user agent in the Combined Log Format. */
 const COMBINED = /" \d{3} (?:\d{1,12}|-) (?:"[^"]{0,300}" )?$/;
+/**
+ * How far before a quotation mark the patterns above are searched. A referrer of 300 characters needs the larger
+ * limit.
+ */
 const NAME_CHARS = 40;
 const COMBINED_CHARS = 330;
 /** The end of a request line (RFC 9112, 3). */
@@ -85,6 +97,7 @@ export function isQuotedData(line: string, start: number, from: number = quotedD
     USER_TEXT_KEY.test(before(NAME_CHARS)) ||
     CHAT_TURN.test(before(NAME_CHARS)) ||
     COMBINED.test(before(COMBINED_CHARS)) ||
+    // ` HTTP/1.1` has 9 characters.
     HTTP_VERSION.test(line.slice(Math.max(start, closing - 9), Math.max(start, closing)))
   );
 }

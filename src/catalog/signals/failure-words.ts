@@ -1,4 +1,7 @@
-/** Whether a text says in plain words that something failed. */
+/**
+ * Decides whether a text says that something failed, by a failure word of `patterns/words.yaml` or the name of an
+ * exception class.
+ */
 
 import { once } from '#common/once';
 import { loadCatalog } from '../patterns/load-catalog.ts';

@@ -1,4 +1,8 @@
-/** Looks up names and values in the `outcomes` of `patterns/words.yaml`. */
+/**
+ * Looks up the words of a name or a value in the lists under `outcomes` in `patterns/words.yaml`. An *outcome* is a
+ * value that says how something went, such as `failed=3`. An *entry* is one item of a list, and may have several
+ * words.
+ */
 
 import { once } from '#common/once';
 import { wordsOfName } from '#formats/logs/fields/names';
@@ -7,7 +11,7 @@ import type { WordsEntry } from '../patterns/word-schema.ts';
 
 type WordList = keyof WordsEntry['outcomes'];
 
-/** No entry has more words. */
+/** No entry of a list has more words than this. */
 const MAX_WORDS = 3;
 
 const lists = once(

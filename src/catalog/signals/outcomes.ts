@@ -1,4 +1,9 @@
-/** Finds the values by which a text says how something went: `3 failed`, `exit code 137`, `status=ok`, `"error":null`. */
+/**
+ * Finds the *outcomes* in a log text: the values that say how something went, such as `3 failed`, `exit code 137`,
+ * `status=ok` and `"error":null`. Each gets a weight, because `failed=0` and `failed=3` have the same words and
+ * opposite meanings. Quoted names such as 'failures' and 'codes' are word lists under `outcomes` in
+ * `patterns/words.yaml`.
+ */
 
 import { once } from '#common/once';
 import { matchesAt } from '#common/text-search';
@@ -6,14 +11,16 @@ import { isQuotedData } from './exclusions.ts';
 import { alternativesOf, Words } from './outcome-words.ts';
 
 /**
- * How much a value says that something went wrong. `unclear`: it may mean anything, as in `code=7`. `setback`: any
- * service has a few. `likely`: it is a failure if it is the result of work, and not a state or a total. `certain`: it
- * names a failure.
+ * How strongly a value says that something went wrong.
+ * - `unclear`: the value may mean anything, as in `status=7`.
+ * - `setback`: a healthy service has a few such events too, such as an HTTP 404.
+ * - `likely`: a failure, if the value is the result of work and not a state or a total.
+ * - `certain`: the value names a failure, as in `status=FAILED`.
  */
 export const WEIGHTS = { fine: 0, unclear: 1, setback: 2, likely: 3, certain: 4 } as const;
 
 export interface Outcome {
-  /** Its key, or the words beside it. Not masked. */
+  /** The value's key, or the words beside the value. Secrets are not masked. */
   readonly name: string;
   /** The value as it is written, without quotes. Not masked. */
   readonly text: string;
@@ -37,7 +44,7 @@ const VALUE = new RegExp(
 );
 /** After a colon, a number may also begin a reason: `write failed: 0 bytes written`. */
 const CLAUSE_END = /[,;|)}\]"\n]|\.? {0,8}$|\. | {1,8}(?:[(|/-]|[\w.]{1,40}[=:])/y;
-/** The word before a count. Any other makes the number a name: `job 3 failed`, `attempt 2 of 5 failed`. */
+/** What may precede a count. After any other word the number is a name: `job 3 failed`, `attempt 2 of 5 failed`. */
 const BEFORE_COUNT =
   /(?<=^|\n {0,16}|[^\w\s#:] {0,8}|: {1,8}|(?<![a-z]):|(?:\b(?:with|and|but|has|had|have|done|complete|ok|[a-z]{2,20}ed)|\d [a-z]{1,20}) {1,8})/iy;
 const LAST_WORD = /(?<=([A-Za-z]{1,20}) )/y;
@@ -50,6 +57,7 @@ const STOP_CODES: readonly number[] = [130, 143, -2, -15];
 const GRPC_PROBLEMS: readonly number[] = [2, 4, 8, 12, 13, 14, 15];
 /** Linux's EINTR, EAGAIN and EINPROGRESS, which ask the caller to try again. */
 const RETRY_ERRNOS: readonly number[] = [4, 11, 115];
+/** A value with more words than this is a sentence, whose last word need not be its outcome. */
 const MAX_OUTCOME_WORDS = 4;
 
 const patterns = once(() => {
@@ -104,7 +112,7 @@ function inPairs(text: string): Outcome[] {
     const end = VALUE.lastIndex;
     const judgment = value === undefined ? undefined : judge(name, value);
     if (value === undefined || judgment === undefined) return [];
-    // The outcome is then one of its members: `result: {'success': False}`.
+    // The value is an object, and the outcome is one of its members: `result: {'success': False}`.
     if (judgment.type === 'word' && /[{=]/.test(bare ?? '')) return [];
     const isProse = separator !== '=' && key.startsWith(`${name}:`);
     const isReason = judgment.type === 'detail' ? judgment.weight > 0 : !matchesAt(CLAUSE_END, text, end);
@@ -136,7 +144,7 @@ function beforeWords(text: string): Outcome[] {
 /** Undefined if a value of this name says nothing about an outcome. */
 function judge(key: string, value: string): Judgment | undefined {
   const name = new Words(key);
-  // Unless it is hexadecimal, `hr` is an hour.
+  // `hr` names a Windows HRESULT only if the value is hexadecimal. Otherwise it means hours.
   if (name.has('settings') || (name.all.at(-1) === 'hr' && !/^0x/i.test(value))) return undefined;
   if (WHOLE_NUMBER.test(value)) return judgeNumber(name, value);
   if (/^(?:true|false|yes|no)$/i.test(value)) {
@@ -158,7 +166,7 @@ function judgeNumber(name: Words, value: string): Judgment | undefined {
   const number = Number(value);
   const last = name.all.at(-1) ?? '';
   if (name.endsWith('codes')) return { type: 'code', weight: weightOfCode(name, number) };
-  // An HTTP status is part of the form.
+  // A number from 100 to 599 is taken for an HTTP status, which is handled where records are grouped, and not here.
   if (name.endsWith('names'))
     return number >= 100 && number < 600
       ? undefined
@@ -181,10 +189,12 @@ function weightOfCode({ all }: Words, code: number): number {
   // An HRESULT is a failure if its highest bit is set.
   if (all.includes('hr') || all.includes('hresult')) return (code | 0) < 0 ? WEIGHTS.likely : WEIGHTS.fine;
   if (all.includes('errno') && RETRY_ERRNOS.includes(code)) return WEIGHTS.setback;
+  // 200 to 399 are HTTP's successes and redirects, except that 255 is a common exit code of a failure.
   const isHttpSuccess =
     code >= 200 && code < 400 && !all.some((word) => word.startsWith('exit')) && code !== 255;
   const isStop = STOP_CODES.includes(code) && !all.some((word) => word.startsWith('err'));
   if (code === 0 || isHttpSuccess || isStop) return WEIGHTS.fine;
+  // HTTP's 4xx and gRPC's remaining codes blame the caller.
   const isOfCaller = all.includes('grpc') ? !GRPC_PROBLEMS.includes(code) : code >= 400 && code < 500;
   return isOfCaller ? WEIGHTS.setback : WEIGHTS.likely;
 }

@@ -1,3 +1,10 @@
+/**
+ * Matches one *phrase* against one log line. A phrase is a pattern of log text such as `connect to <peer> ... timed
+ * out` (see `patterns/phrase.ts`). `<peer>` is a *capture*, `...` is a *gap*, and the text between gaps is a
+ * *segment*. The *anchor* is the literal by which `phrase-index.ts` finds candidates. A *canonical* line is in
+ * lower case, with single spaces.
+ */
+
 import { sumBy } from '#common/counting';
 import { type CaptureName, literalParts, type Phrase, phraseAnchor } from '../patterns/phrase.ts';
 import { type CanonicalLine, isAlphanumeric } from './canonical-line.ts';
@@ -23,7 +30,8 @@ export interface CompiledPhrase {
   /** The first literal. */
   head: Uint16Array;
   /**
-   * The offset of the anchor's end from the start of the first literal. Undefined if the anchor is in a later one.
+   * The offset of the anchor's end from the start of the first literal. Undefined if the anchor is in a later
+   * literal.
    */
   anchorEnd: number | undefined;
   /** No match is longer. */
@@ -130,6 +138,7 @@ export class PhraseFinder {
   /** The leftmost possible start of a capture that ends at `end`. */
   #leadStart(lead: CaptureName, end: number): number {
     const codes = this.#line.codes;
+    // A duration or a size may be two words, as in `3024 ms`.
     let words = lead === 'ms' || lead === 'bytes' ? 2 : 1;
     let start = end;
     while (start > 0 && end - start < MAX_LEAD_CHARS) {

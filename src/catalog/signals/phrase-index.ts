@@ -1,3 +1,9 @@
+/**
+ * Finds which of the catalog's thousands of *phrases* (patterns of log text) a line matches, without trying each.
+ * One pass finds their *anchors*, the literals that every match must contain, and only those phrases are tried. A
+ * *signal* is the event that a phrase reports, and a *rule* is a compiled phrase with its signal.
+ */
+
 import type { Signal } from '../patterns/names.ts';
 import { parsePhrase } from '../patterns/phrase.ts';
 import type { CanonicalLine } from './canonical-line.ts';
@@ -22,7 +28,10 @@ export class PhraseIndex {
   readonly #uses: readonly PhraseUse[];
   readonly #rules: (IndexedPhrase | undefined)[];
   readonly #anchors: WordFinder;
-  /** For each phrase, the number of the last search that met its anchor, and the position up to which that has tried it. */
+  /**
+   * For each phrase, the number of the last search that met its anchor. `#triedTo` has the position up to which
+   * that search tried the phrase, or Infinity after a match.
+   */
   readonly #searches: Uint32Array;
   readonly #triedTo: Float64Array;
   #search = 0;
@@ -122,7 +131,7 @@ class WordEnds {
    * ends a list.
    */
   readonly #next: Int32Array;
-  /** The hash of each word. Most words of a list differ in it, and are not read. */
+  /** The hash of each word. Comparing hashes first skips most words of a list without reading their text. */
   readonly #hashes: Int32Array;
 
   constructor(words: readonly string[], minLength: number, maxLength: number) {

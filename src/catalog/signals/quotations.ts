@@ -1,4 +1,7 @@
-/** Text that an ordinary line merely quotes, such as a user's question. Anyone may have chosen it, so it reports nothing. */
+/**
+ * Recognizes text that a log line merely quotes, such as a user's question. Anyone may have chosen that text, so
+ * failure words in it are no evidence.
+ */
 
 import type { Level } from '#formats/logs/event';
 
@@ -13,12 +16,18 @@ const WORDS_FOLLOW =
 const INTRODUCTION_CHARS = 40;
 const MAX_READ_CHARS = 4_000;
 
-/** Whether a level says that its writer saw nothing wrong. A line without one may be an error. */
+/**
+ * Whether a level says that the program saw nothing wrong. A line without a level may be an error, so it is not
+ * ordinary.
+ */
 export function isOrdinary(level: Level | undefined): boolean {
   return level === 'info' || level === 'debug' || level === 'trace';
 }
 
-/** A message that is in quotation marks as a whole is the program's own. */
+/**
+ * Whether the quoted text at `start` is somebody else's. It is the program's own if it opens the message or follows
+ * a key such as `error=`.
+ */
 function isQuotation(text: string, start: number): boolean {
   return start > 0 && !REPORTS.test(text.slice(Math.max(0, start - INTRODUCTION_CHARS), start));
 }

@@ -1,4 +1,8 @@
-// A phrase counts only where a record reports an event, not where it advises, supposes or lists settings.
+/**
+ * Decides whether a *phrase* (log text that the catalog knows as a sign of an event) really reports that event. It
+ * does not where the record gives advice, states a possibility or lists settings: `if the connection is refused,
+ * ...`.
+ */
 
 import { memoize } from '#common/collections';
 import { once } from '#common/once';
@@ -63,7 +67,10 @@ export function reportsEvent(record: Reporting): (lineOffset: number) => LineTes
   });
 }
 
-/** The text after some opening words, up to the end of the first closing ones. Undefined without the opening words. */
+/**
+ * The text from the end of `opening` to the end of the next `closing`, or of the line. Undefined if `opening` does
+ * not match.
+ */
 function partOf(line: string, opening: RegExp, closing: RegExp): TextRange | undefined {
   const opened = opening.exec(line);
   if (opened === null) return undefined;

@@ -1,4 +1,8 @@
-/** Removes from a message the words of failure that report none. */
+/**
+ * Removes the failure words that report no failure from a log message, as in `failed=0` or `--log-level=error`, so
+ * that the rest can be judged by its words. An *outcome* is a value that says how something went (see
+ * `outcomes.ts`).
+ */
 
 import { once } from '#common/once';
 import { loadCatalog } from '../patterns/load-catalog.ts';
@@ -12,7 +16,7 @@ const WORD_VALUE =
 const HEADING = /^(?:[-=#*_~]{2,200} ?[a-z ]{1,40}[-=#*_~]{0,200}|[a-z]{1,20}(?: [a-z]{1,20}){0,2}:) ?$/i;
 /** In a heading, these name a topic. `Build failed:` and `Error:` still report. */
 const TOPIC = /\b(?:errors|failures|exceptions|(?:error|failure|failed) (?!to\b)[a-z]{1,20}(?:s|y|t|g)\b)/gi;
-/** A list of failures with one word in it, which may say that it is empty: `Failed tests: none`. */
+/** A list of failures with at most one word, which may say that the list is empty: `Failed tests: none`. */
 const SHORT_LIST =
   /\b(?:errors|failures|exceptions|fail(?:ed|ing) (?:[a-z]{2,20} )?(?<! to )[a-z]{1,20}[^\Wsu]s)(?: found| [a-z]{2,20}ed)?: {1,16}[(<[]?([a-z/]{0,9})[)>\]]?(?=[,;|]|\.? ?$|\. )/gi;
 /** The names of three or more columns. */
@@ -20,7 +24,7 @@ const COLUMNS =
   /^[| ]{0,8}(?:[a-z%][a-z_%/-]{0,20}(?: [a-z]{1,20})?(?: {0,40}[|\t] {0,40}| {2,40}|$)){3,30}$/i;
 /** `?status=failed` */
 const URL_QUERY = /[?&][\w.-]{1,40}=[^\s&"]{0,80}/g;
-/** What is left of a zero after the counts are gone is a name: `worker 0 failed`. */
+/** Counts of zero have been removed by the time this applies, so a remaining zero is a name: `worker 0 failed`. */
 const ZERO_NAME = /(?<=[a-z] )0 (?=failed|crashed|timed out)/gi;
 
 const anyFailureWord = once(
@@ -45,7 +49,10 @@ export function reportedWording(message: string): string {
     .replace(ZERO_NAME, '');
 }
 
-/** After a colon there may be prose, so the name must then say that it is a setting. */
+/**
+ * Whether a key names a setting. A colon may also precede prose, so before a colon the key needs a word from the
+ * list of settings.
+ */
 function isSetting(key: string, separator: string): boolean {
   const name = new Words(key);
   if (separator !== '=') return name.all.length > 1 && name.has('settings') && !name.endsWith('failures');

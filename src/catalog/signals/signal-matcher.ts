@@ -1,3 +1,10 @@
+/**
+ * Finds the *signals* in a log record. A signal is an event that the catalog defines, such as `peer-unreachable`,
+ * and its *phrases* are the wordings that report it. An `unless` phrase *cancels* its signal. A match is dropped if
+ * the record negates it, quotes it or only gives advice. A record is one log entry: its first line (`raw`) and any
+ * continuation lines (`rest`).
+ */
+
 import { isProblem, type LogEvent } from '#formats/logs/event';
 import { isReplayed } from '#formats/logs/parsers/ceph';
 import { isWire } from '#formats/logs/parsers/wire';
@@ -32,7 +39,10 @@ export class SignalMatcher {
   #record: MatchedRecord = { raw: '', message: '', rest: undefined };
   #text = '';
   #lineOffset = 0;
-  /** What is known of the record and of the line. Each is found out at the first phrase, since most have none. */
+  /**
+   * Facts about the current record and line. Each is computed when a phrase first matches, since most lines match
+   * none.
+   */
   #reports: ReturnType<typeof reportsEvent> | undefined;
   #quotedFrom: number | undefined;
   #matches: SignalMatch[] = [];
@@ -61,13 +71,16 @@ export class SignalMatcher {
     return this.matchAnyDuration(record).filter((match) => !this.isTooShort(match, record));
   }
 
-  /** Whether a match has captured a duration that is too short for its signal. Undefined if no duration decides, as in a warning. */
+  /**
+   * Whether a match captured a duration below its signal's `least_ms`. Undefined if there is no such limit or
+   * duration, or if the record is a warning or an error, which counts at any duration.
+   */
   isTooShort({ signal, attrs: { ms } }: SignalMatch, { level }: MatchedRecord): boolean | undefined {
     const leastMs = isProblem(level) ? undefined : this.#leastMs.get(signal);
     return leastMs === undefined || ms === undefined ? undefined : ms < leastMs;
   }
 
-  /** Like `match`, with the matches whose duration is too short. */
+  /** Like `match`, but keeps the matches whose duration is too short. */
   matchAnyDuration(record: MatchedRecord): SignalMatch[] {
     if (isWire(record)) return [];
     const event = record.own === undefined ? record : { ...record, ...record.own };
@@ -85,7 +98,7 @@ export class SignalMatcher {
     return this.#canceled.size === 0 ? matches : matches.filter(({ signal }) => !this.#canceled.has(signal));
   }
 
-  /** A text that is equal for the records that state the same signals and cancel the same. */
+  /** A key that is equal for two records if they state the same signals and cancel the same signals. */
   effectsOf(record: MatchedRecord): string {
     const stated = this.matchAnyDuration(record).map(({ signal }) => signal);
     return `${stated} ${[...this.#canceled]}`;

@@ -1,3 +1,8 @@
+/**
+ * The result of matching a log record against the catalog. A *signal* is an event that logs report, such as
+ * `peer-unreachable`, and a *phrase* is one wording of it, which may capture values.
+ */
+
 import type { Signal } from '../patterns/names.ts';
 
 /** The values that a phrase captured. */

@@ -5,14 +5,17 @@ import { MESSAGE_LINES, type TestResults } from './results.ts';
 import { type OutputLine, RunnerReader } from './runner-reader.ts';
 import { MAX_LINE_CHARS, runnerNamed } from './runners.ts';
 
-/** The lines whose event follows them. */
+/** Printed results that Go follows with an event of their own. They are skipped, so that no result counts twice. */
 const TEST_RESULT = /^(?:=== [A-Z]|--- (?:FAIL|PASS|SKIP))/;
 const PACKAGE_RESULT = /^(?:FAIL|ok|\?)\s/;
-/** A line of the runner that says nothing. */
+/** A line that the reader accepts as Go's own and otherwise ignores. */
 const NOISE = '=== PAUSE -';
 
 export class GoEventReader {
-  /** The events of packages interleave, so each has a reader, and the line that told its result. */
+  /**
+   * The events of packages interleave, so each package has its own reader. `result` is its printed `ok` or `FAIL`
+   * line.
+   */
   readonly #packages = new Map<unknown, { reader: RunnerReader; result?: string }>();
   /** The compiler's errors, by import path. */
   readonly #errors = new Map<unknown, string[]>();

@@ -1,4 +1,8 @@
-/** Reads the results of tests and jobs from what they printed. */
+/**
+ * Reads the results of tests and CI jobs from their printed output. The test runner is not known in advance, so
+ * each line goes to a reader for every runner in `patterns/runners.yaml`. A runner's *marker* is text that
+ * identifies its output, and a line's *role* is its meaning, such as `start` or `fail`.
+ */
 
 import { isObject } from '#common/json';
 import { parseJsonLine } from '#formats/logs/parsers/json/parse';
@@ -16,7 +20,10 @@ export class OutputReader {
   readonly #readers = runners().map((runner) => ({ runner, reader: new RunnerReader(runner) }));
   readonly #goEvents = new GoEventReader();
 
-  /** The runner that another one has started for the present test, as nextest starts that of `cargo test`. */
+  /**
+   * The name of a runner that another runner has started for the current test, as nextest starts that of `cargo
+   * test`. Its lines are only that test's output.
+   */
   #wrapped: string | undefined;
 
   add(line: OutputLine): void {

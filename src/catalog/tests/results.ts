@@ -1,28 +1,34 @@
-/** What a test runner or a CI job reported. Its text is not masked. */
+/**
+ * The results that a test runner or a CI job reported, in one form for all runners. Secrets in their text are not
+ * masked.
+ */
 
 import type { Period } from '#common/interval';
 
 export interface TestFailure {
-  /** A package, a suite, a build or a run is one that failed outside its tests. The last two have the runner's name. */
+  /**
+   * What failed. A package, suite, build or run is listed only if it failed outside its tests. A build and a run
+   * are named after the runner.
+   */
   readonly unit: 'test' | 'package' | 'suite' | 'build' | 'run' | 'job';
   readonly name: string;
-  /** Empty if the runner gave none. */
+  /** Empty if the runner gave no message. */
   readonly message: string;
-  /** The last lines that it printed. */
+  /** The last lines that the failed unit printed. */
   readonly output: readonly string[];
   readonly line: number;
-  /** The numbers of the first lines that the runner printed about it, headings included. */
+  /** The line numbers of the start of the runner's account of this failure, headings included. */
   readonly details?: readonly number[];
   readonly period: Period | undefined;
   /** Whether the period was added up from the durations of the tests before it. */
   readonly isEstimated?: boolean;
-  /** Whether a later test of its name passed, which the runner does not call a rerun. */
+  /** Whether a test of the same name passed later, without the runner calling that a rerun. */
   readonly hasPassedLater?: boolean;
 }
 
 /**
- * `flaky` tests failed and then passed, and are among `passed`. `reruns` are attempts after a failed one, whatever came
- * of them. A build is only counted if its tests are not.
+ * `flaky` tests failed and then passed, and are included in `passed`. `reruns` counts attempts after a failed
+ * attempt, whatever their result. A passed build is counted only if no test passed or failed.
  */
 export const COUNTS = [
   'passed',
@@ -48,14 +54,15 @@ export interface TestResults {
   /** The failed attempts of the flaky tests that the runner names. */
   readonly flakes: readonly TestFailure[];
   readonly names: TestNames;
-  /** Whether every run that began has the runner's last word. Otherwise more tests may have run. */
+  /** Whether the runner reported the end of every run that began. Otherwise more tests may have run. */
   readonly isComplete: boolean;
   /** The numbers of the lines that the runner wrote, and not the code under test. */
   readonly ownLines: readonly number[];
-  /** Those of the lines that only tell results and the details of failures. */
+  /** The numbers of the lines that only give results and the details of failures. */
   readonly resultLines: readonly number[];
 }
 
+/** The number of last lines that are kept of a test's output. */
 export const OUTPUT_LINES = 3;
 /** A message has at most this many lines. */
 export const MESSAGE_LINES = 3;
@@ -68,7 +75,7 @@ export function hasTests({ counts }: Pick<TestResults, 'counts'>): boolean {
   return Object.values(counts).some((count) => count > 0);
 }
 
-/** Whether anything was tested. A skipped test was not. */
+/** Whether anything was tested. Skipped tests do not count. */
 export function hasRun({ counts }: Pick<TestResults, 'counts'>): boolean {
   return hasTests({ counts: { ...counts, skipped: 0 } });
 }

@@ -1,4 +1,8 @@
-/** What a runner says of its run as a whole: whether it ended, its totals, and why it failed outside its tests. */
+/**
+ * Collects what a test runner's output says about a *run* as a whole, which is one invocation of the runner:
+ * whether it ended, its totals, and its *reasons*, which are errors outside any test, such as those of the
+ * compiler.
+ */
 
 import { type Counts, joinMessage, MESSAGE_LINES, type TestFailure } from './results.ts';
 import { countsIn, type Label } from './totals.ts';
@@ -9,7 +13,7 @@ export class RunState {
   readonly #reasons = new Map<string, { lines: Set<string>; line: number }>();
   #package = '';
   #failure: TestFailure | undefined;
-  /** Runs may overlap, so the ends are counted off against the beginnings. */
+  /** The number of runs that began and have not ended. Several runs may overlap in one log. */
   #openRuns = 0;
   #phase: 'unseen' | 'running' | 'ended' = 'unseen';
   #planned: number | undefined;
@@ -35,13 +39,16 @@ export class RunState {
     this.#reasons.clear();
   }
 
-  /** The runner says that a build or a run failed. The first such line counts, and the first message. */
+  /** Notes that a build or a run failed. The first such failure is kept, with the first message that is not empty. */
   fail(failure: TestFailure): void {
     this.#failure = { ...(this.#failure ?? failure), message: this.#failure?.message || failure.message };
     this.#phase = 'ended';
   }
 
-  /** A plan covers the results of its own level, so all plans add up to all results. */
+  /**
+   * Adds a TAP *plan*, a line such as `1..5` that announces a number of results. Each level of nested tests has its
+   * own plan, so the output is complete when the number of results equals the sum of all plans.
+   */
   plan(total: number): void {
     this.#planned = (this.#planned ?? 0) + total;
     if (this.#phase === 'unseen' && total === 0) this.end();
@@ -66,13 +73,16 @@ export class RunState {
     if (lines.size < MESSAGE_LINES) lines.add(message.replace(/ {2,200}/g, ' '));
   }
 
-  /** The errors of a package. If it has none and only one other has, it depends on that one. */
+  /**
+   * The errors of the named package. If it has none and exactly one other package has errors, those are returned,
+   * since the named package presumably failed because it depends on that package.
+   */
   reasonFor(name: string): string {
     const [only] = this.#reasons.size === 1 ? this.#reasons.values() : [];
     return joinMessage([...((this.#reasons.get(name) ?? only)?.lines ?? [])]);
   }
 
-  /** Whether a run showed itself, even if it has no tests. */
+  /** Whether the output showed a run, even a run without tests. */
   get isSeen(): boolean {
     return this.#phase !== 'unseen';
   }
@@ -83,7 +93,10 @@ export class RunState {
     return this.#phase === 'ended' && this.#openRuns === 0 && passed + failed + skipped >= total;
   }
 
-  /** The failure that the runner states, or the error after which its output stops. */
+  /**
+   * The failure that the runner stated. If the output stops in the middle of a run, the first reason becomes the
+   * failure.
+   */
   failure(runner: string): TestFailure | undefined {
     const [reason] = this.#reasons.values();
     const message = joinMessage([...(reason?.lines ?? [])]);
@@ -94,8 +107,8 @@ export class RunState {
   }
 
   /**
-   * The runner's totals in place of what was counted line by line.
-   * @param isFlakyApart whether its `passed` leaves out the flaky tests
+   * The counts of the run. The runner's own totals, if it printed any, replace what was counted line by line.
+   * @param isFlakyApart whether the runner's `passed` leaves out the flaky tests, which failed and then passed
    */
   countsFrom(counted: Counts, isFlakyApart: boolean): Counts {
     const counts = { ...counted };

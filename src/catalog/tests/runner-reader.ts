@@ -1,4 +1,9 @@
-/** Follows the output of one runner, by the roles of its lines. */
+/**
+ * A state machine that turns the output of one test runner into counts and failures. `patterns/runners.yaml` gives
+ * each line a *role*, such as `start`, `fail` or `totals`, and has the runner's *marker*, which is text that
+ * identifies its output. A runner *streams* if a test's output directly precedes its failure. A *dialect* is extra
+ * code for a runner whose lines need context. A *flaky* test failed and then passed.
+ */
 
 import { isFrame, isLocation } from '#formats/logs/stack-trace';
 import { AvaDialect } from './dialects/ava.ts';
@@ -20,7 +25,7 @@ import { isNamedAgain } from './test-names.ts';
 import { type Label, labelOf } from './totals.ts';
 
 export interface OutputLine {
-  /** As written, and then without its header if it has one. */
+  /** The line as written, and then the line without its log header, if it has a header. */
   readonly texts: readonly string[];
   readonly line: number;
   readonly timeMs?: number | undefined;
@@ -30,24 +35,31 @@ export interface OutputLine {
 interface Test {
   name: string;
   message: string[];
-  /** The last line that it logged through the runner. It stands in for a message. */
+  /** The last line that the test logged through the runner. It is used if the failure has no message. */
   logged?: string | undefined;
   output: string[];
   details: number[];
   startMs?: number | undefined;
   failure?: Pick<TestFailure, 'unit' | 'line' | 'period' | 'hasPassedLater'>;
-  /** What came of its failure. `rerun`: it was tried again, with a result that is not known yet. */
+  /** The final state of a test that failed. `rerun`: the test was tried again, and that result is not known yet. */
   outcome?: 'failed' | 'rerun' | 'flaky';
-  /** Whether the runner's summary has it. */
+  /** Whether the runner's final summary lists the test. */
   isListed?: boolean;
 }
 
 type Groups = RunnerLine['groups'];
 
-/** Only so many of the last failures are searched for one that is named again in other words. */
+/**
+ * When a test is named in another way, only this many of the latest failures are compared with it, which keeps the
+ * time linear.
+ */
 const MAX_SEARCHED = 200;
+/** The most line numbers that are kept for one failure. */
 const MAX_DETAILS = 300;
-/** Outside a failure, a line with one of these roles may be the program's own or tell the order of the tests. */
+/**
+ * Outside a failure, a line with one of these roles is not a result line: the tested program may have printed it,
+ * or it only shows the order of the tests.
+ */
 const OPEN_ROLES = new Set(['start', 'message', 'more', 'reason']);
 const DIALECTS = { ava: AvaDialect, mocha: MochaDialect };
 
@@ -65,15 +77,15 @@ export class RunnerReader {
   readonly #names: TestNames = { passed: [], skipped: [] };
   readonly #ownLines: number[] = [];
   readonly #resultLines: number[] = [];
-  /** The test that the next lines are about. Between tests it has no name. */
+  /** The test that the next lines are about. Between tests it is a placeholder with an empty name. */
   #test: Test = newTest('');
-  /** What a line without a role is. `repeat`: a part of a report that was read already. */
+  /** How the next line without a role is read. `repeat`: as part of a failure's report that was read already. */
   #expects: 'output' | 'message' | 'source' | 'details' | 'repeat' = 'output';
   /** How many tests had failed at the end of the last package, or at the last totals. */
   #failedBefore = 0;
-  /** What the tests that are listed next have in common. */
+  /** The result, such as `failed` or `flaky`, of the tests that the summary lists next. */
   #list: Label | undefined;
-  /** Which of a line's texts the runner wrote, going by the last line with a role. */
+  /** The index in `OutputLine.texts` of the text that the runner wrote, judged by the last line that had a role. */
   #reading = 0;
   #lastLine = 0;
   #lastMessage: string | undefined;
@@ -265,7 +277,10 @@ export class RunnerReader {
     return test;
   }
 
-  /** A failure before the last totals is one of another run, and stands. So does any of a runner that streams. */
+  /**
+   * Notes that a test passed under the name of an earlier failure, which makes that failure flaky. The failure
+   * stands if it came before the last totals, and so in another run, or if the runner streams.
+   */
   #passAgain(name: string): void {
     const test = this.#failedByName.get(name);
     if (test?.failure === undefined) return;
@@ -281,7 +296,10 @@ export class RunnerReader {
     Object.assign(test, { name, isListed: true, outcome: hasFailed ? 'failed' : this.#list });
   }
 
-  /** Keeps what a test said. Frames and quoted code would push the reason of its failure out of the last lines. */
+  /**
+   * Keeps the last lines that a test printed. Stack frames and quoted code are dropped, since they would push out
+   * the reason for the failure.
+   */
   #print(text: string): void {
     const [{ output }, before] = [this.#test, this.#lastPrinted];
     this.#lastPrinted = text;
@@ -326,7 +344,7 @@ export class RunnerReader {
     this.#turnTo(newTest(''), 'output');
   }
 
-  /** The failures that the runner names, by what came of them. */
+  /** The failures that the runner names, grouped by their final state: failed, flaky or rerun. */
   #namedFailures(): Partial<Record<NonNullable<Test['outcome']>, TestFailure[]>> {
     const parents = new Set(
       this.#failed.map(({ name }) => name.slice(0, Math.max(0, name.lastIndexOf('/')))),
@@ -336,7 +354,7 @@ export class RunnerReader {
     const named: Partial<Record<NonNullable<Test['outcome']>, TestFailure[]>> = {};
     for (const { name, message, logged = '', output, details, failure, outcome, isListed } of this.#failed) {
       const text = joinMessage(message) || logged;
-      // A group fails because a test in it does.
+      // A group, such as a Go test with subtests, fails only because a test in it does, so the group is not listed.
       const isGroup = name !== '' && (this.#groups.has(name) || (parents.has(name) && text === ''));
       if (!failure || !outcome || isGroup || (isSummed && !isListed && failure.unit === 'test')) continue;
       named[outcome] ??= [];
@@ -354,7 +372,8 @@ export class RunnerReader {
     const countOf = (unit: TestFailure['unit']): number =>
       failed.filter((failure) => failure.unit === unit).length;
     const counted = { ...this.#counts, failed: countOf('test'), failedSuites: countOf('suite') };
-    // A test that was run again has passed if the run went to its end, and every failure has another name.
+    // A rerun test counts as flaky if the run ended and the named failures account for the runner's total of
+    // failures.
     const areAllNamed = this.#run.countsFrom(counted, false).failed <= counted.failed;
     const flakes = isComplete && areAllNamed && countOf('run') === 0 ? [...flaky, ...rerun] : flaky;
     const counts = this.#run.countsFrom(

@@ -1,4 +1,8 @@
-/** The rows of `patterns/runners.yaml`, compiled. */
+/**
+ * Compiles and applies `patterns/runners.yaml`, which describes the output of test runners such as pytest. A
+ * runner's *marker* is text that identifies its output. Its other regular expressions give a line a *role*, such as
+ * `pass` or `fail`. A *dialect* is extra code for a runner whose lines need context.
+ */
 
 import { loadCatalog } from '../patterns/load-catalog.ts';
 import { parseRegexEntry } from '../patterns/regex-entry.ts';
@@ -10,12 +14,12 @@ export interface Runner extends Omit<RunnerEntry, 'marker' | 'lines' | 'names'> 
   readonly names: Runner['lines'];
 }
 
-/** A line's role, and what its row captured. */
+/** A line's role, and what the regular expression for that role captured. */
 export interface RunnerLine {
   readonly role: string;
   readonly text: string;
   readonly groups: Partial<Record<'name' | 'message' | 'seconds' | 'ms' | 'total', string>>;
-  /** From a dialect: the same for all lines about one failure, however they name it. */
+  /** Set by a dialect: an id that all lines about one failure share, however they name the test. */
   readonly key?: string;
   /** From a dialect: the name of a test that was shown as passed, and has failed after all. */
   readonly revoked?: string | undefined;

@@ -1,4 +1,8 @@
-/** Tells what a test said from the source code that runners and runtimes print around a failure. */
+/**
+ * Separates what a test printed from the source code and stack frames that runners and runtimes print around a
+ * failure. A *code frame* is a numbered excerpt of source, and its *pointer* is the line that marks a column, such
+ * as `^^^`.
+ */
 
 import { isFrame, POINTER } from '#formats/logs/stack-trace';
 

@@ -1,4 +1,7 @@
-/** Tells which names are those of one test. Runners write a name in several ways, and their reports in yet another. */
+/**
+ * Decides whether two names mean the same test. A runner writes a test's name in several ways, and its XML report
+ * in yet another.
+ */
 
 /** A name without the punctuation in which the reports of one test differ. */
 export function testKey(name: string): string {
@@ -29,10 +32,13 @@ export function isSameTest(earlier: string, later: string): boolean {
 
 /** The line and column of a test in its file. */
 const POSITION = /:\d{1,9}:\d{1,9}/;
-/** Longer names are compared by their ends. */
+/** Of a name with more words than this, only the last words are compared. */
 const MAX_WORDS = 30;
 
-/** For each name in a report, the name in a log that has the same words at its end, if exactly one has. */
+/**
+ * Maps names in a report to names in a log, where the words of either name are the last words of the other. A name
+ * with several possible partners is left out.
+ */
 export function namesInLogs(reported: Iterable<string>, logged: Iterable<string>): Map<string, string> {
   const [byWords, byEnd] = [new Map<string, string[]>(), new Map<string, string[]>()];
   for (const name of new Set(logged))
@@ -47,7 +53,7 @@ export function namesInLogs(reported: Iterable<string>, logged: Iterable<string>
   return new Map(pairs.filter(([, match]) => claims.get(match)?.length === 1));
 }
 
-/** All its words, then all but the first, and so on. */
+/** The suffixes of a name: all its words, then all but the first word, and so on. */
 function endsOf(name: string): string[] {
   // unittest writes `method (module.Class.method)`.
   const full = /^\w+ \(([\w.]+)\)$/.exec(name)?.[1] ?? name;

@@ -1,3 +1,8 @@
+/**
+ * The cache's storage on disk: one file for each entry. Above a size limit, the least recently used entries are
+ * removed.
+ */
+
 import { createHash } from 'node:crypto';
 import {
   accessSync,
@@ -17,7 +22,7 @@ import { makePrivateFolder, ownFolder, removeQuietly } from './private-folder.ts
 
 /** Only files with such a name are ever counted or deleted. */
 const OWN_FILE = /^[0-9a-f]{32}\.dsdebug$/;
-/** An entry's file is this number, a checksum of the key and the content, and then the content. */
+/** An entry's file starts with this number. A checksum of the key and the content follows, and then the content. */
 const MAGIC = 0x31_63_73_64;
 const HEADER_BYTES = 8;
 /** A smaller entry counts as this much, which bounds the number of files: 32,768 under the default limit. */
@@ -105,7 +110,8 @@ export class DiskCache {
 
   /** Removes the least recently used entries if one more of this size would exceed the limit. */
   #makeRoom(size: number, limitBytes: number): void {
-    // A saved call is far smaller than a slot, so the names alone show that there is room.
+    // A usual entry is far smaller than `SLOT_BYTES`, so counting the files shows that there is room, without
+    // reading their sizes.
     if (size <= SLOT_BYTES && (readdirSync(this.#entries).length + 1) * SLOT_BYTES <= limitBytes) return;
     const files = this.#files();
     let used = sumBy([...files, { size }], (file) => Math.max(file.size, SLOT_BYTES));

@@ -1,3 +1,5 @@
+/** Checks the disk cache for `dsdebug doctor`. */
+
 import { errorMessage } from '../errors.ts';
 import { counted } from '../plural.ts';
 import { MIB } from '../quantity.ts';

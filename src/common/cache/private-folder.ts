@@ -1,3 +1,8 @@
+/**
+ * Checks and creates folders that only the current user may use, so that no other user can read or plant files
+ * there.
+ */
+
 import { chmodSync, lstatSync, mkdirSync, type Stats, unlinkSync } from 'node:fs';
 
 /**

@@ -1,3 +1,5 @@
+/** Reads the folder and the size limit of the disk cache from the environment. */
+
 import { resolve } from 'node:path';
 import { MIB } from '../quantity.ts';
 import { userFolders } from '../user-folders.ts';

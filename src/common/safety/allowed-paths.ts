@@ -1,3 +1,8 @@
+/**
+ * Decides which folders the MCP server may read and write. A model chooses the paths of a call, so they are
+ * confined to these folders. The *host* is the application that starts the server, such as Claude Desktop.
+ */
+
 import { realpathSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
@@ -70,7 +75,7 @@ export function folderStatus({ source, folders, rejected }: AllowedFolders): Fol
   return status;
 }
 
-/** The folders for `isAllowed`. One that was named through a symbolic link is listed in both spellings. */
+/** The folders for `isAllowed`. A folder that was named through a symbolic link is listed in both spellings. */
 export function allowedPaths({ folders }: AllowedFolders): string[] {
   return [...new Set(folders.flatMap(({ path, realPath }) => [realPath, path]))];
 }
@@ -122,7 +127,9 @@ function pathType(path: string): 'folder' | 'file' | keyof typeof PROBLEMS {
   }
 }
 
-/** Uses the system's own function, as the checks of paths do. Node's other one does not resolve a mapped drive. */
+/**
+ * Uses the native `realpath`, as the checks of paths do. Node's JavaScript version does not resolve a mapped drive.
+ */
 function realPathOrSelf(path: string): string {
   try {
     return realpathSync.native(path);

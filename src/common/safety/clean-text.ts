@@ -1,4 +1,9 @@
 /**
+ * Removes or replaces the characters and tags in log text that could control a terminal, hide text or pose as
+ * instructions to a language model.
+ */
+
+/**
  * Terminal escape sequences: Buildkite's timestamps, GitLab's section markers, Jenkins's console notes, OSC (titles,
  * links), CSI (colors, cursor) and the two-character ones.
  */

@@ -1,4 +1,7 @@
-/** Secrets that are known by their values, so that they can be masked where nothing around them gives them away. */
+/**
+ * Learns the values of secrets where their context reveals them, as in `password=X`, so that the same values can be
+ * *masked* (replaced with `[REDACTED]`) where they appear without any context.
+ */
 
 import { LRUCache } from 'lru-cache';
 import { detach } from '../shorten.ts';
@@ -17,9 +20,13 @@ import { isPlaceholder, isStatus } from './secrets/values.ts';
 export type Evidence = 'named' | 'near';
 
 const MAX_VALUE_CHARS = 8_192;
-/** Beyond either, the older half of the values that are not kept for good is forgotten. */
+/**
+ * Above either limit, the oldest values are forgotten until half of each limit is free. Values learned with
+ * `isKept` stay.
+ */
 const MAX_LEARNED = { values: 20_000, chars: 4_000_000 };
 const MAX_NAMES = 20_000;
+/** How much text before a value is searched for the name of a secret. */
 const CUE_CHARS = 40;
 
 /** The usual accounts and programs of test systems, whose passwords are often their names. */
@@ -44,7 +51,7 @@ const AFTER_TOKEN = /(?:token|jwt)(?:\\{0,7}["'] ?: ?|=)(?:\\{0,7}["'])?$/i;
 export class KnownSecrets {
   /** Changes whenever the same text may be masked differently. */
   version = 0;
-  /** Each with whether it is kept for good, the oldest first. */
+  /** The learned values, oldest first, each with whether it must never be forgotten. */
   readonly #values = new Map<string, boolean>();
   #chars = 0;
   #set = new ValueSet();
@@ -55,7 +62,7 @@ export class KnownSecrets {
     sizeCalculation: (_, text) => text.length + 50,
   });
 
-  /** @param isKept whether it is never forgotten, however many others follow */
+  /** @param isKept whether the value is never forgotten, however many others follow */
   learn(given: string, evidence: Evidence, isKept = false): void {
     const value = given.trim();
     if (value.length < MIN_VALUE_CHARS || this.#values.has(value) || this.#names.has(value)) return;
@@ -77,7 +84,10 @@ export class KnownSecrets {
     this.#read.set(detach(text), true);
   }
 
-  /** Notes the name of a user, database, program or folder. It is not masked by its value, unless it looks random. */
+  /**
+   * Notes the name of a user, database, program or folder, so that it stays visible even if a password equals it. A
+   * name that looks random is not spared.
+   */
   spare(name: string): void {
     if (name.length < MIN_VALUE_CHARS || this.#names.has(name) || this.#names.size >= MAX_NAMES) return;
     if (!NAME.test(name) || looksOpaque(name)) return;
@@ -95,7 +105,9 @@ export class KnownSecrets {
     return ranges.length === 0 ? text : redactRanges(text, ranges);
   }
 
-  /** Masks all secrets of a text, those that it shows to be such and those that are known, and learns the former. */
+  /**
+   * Masks both the secrets that the text itself reveals and the values learned earlier, and learns the new secrets.
+   */
   mask(text: string): string {
     this.learnFrom(text);
     const [known, masked] = [this.find(text), maskSecrets(text)];

@@ -1,3 +1,5 @@
+/** Escapes untrusted text for HTML and Markdown, and builds the parts of Markdown answers. */
+
 /** Escapes text for HTML and SVG, in content and in attributes. */
 export function escapeMarkup(text: string): string {
   return text

@@ -1,3 +1,10 @@
+/**
+ * *Masks* secrets, which means replacing them with `[REDACTED]`, in text and in parsed JSON. Each *finder* in
+ * `secrets/` recognizes one way in which secrets appear, and returns their ranges. A *pair* is an object such as
+ * `{name: "DB_PASSWORD", value: "x"}`. A *holder* is a list or an object under a secret's name, such as
+ * `credentials`.
+ */
+
 import { decodeBase64Text } from '../base64.ts';
 import { isObject, membersOf } from '../json.ts';
 import { detach } from '../shorten.ts';
@@ -65,9 +72,12 @@ const BASE64_RUN = /(?<![A-Za-z\d+/])[A-Za-z\d+/]{16,}={0,2}/g;
 /** How ASCII begins in base64. This spares decoding most names, paths and hashes. */
 const ENCODED_ASCII = /^(?:[A-Za-f][A-HQ-Xg-nw-z0-3][ABEFIJMNQRUVYZcdghklopstwx014589].){3}/;
 
-/** Finds base64, whole or truncated, of a text that holds a secret. Each level of encoding is a quarter shorter. */
+/**
+ * Finds base64, whole or truncated, of a text that holds a secret. The recursion ends, since each decoding shortens
+ * the text by a quarter.
+ */
 function findEncodedSecrets(text: string): TextRange[] {
-  // All runs are found first, because the finders use the same expression.
+  // All runs are collected first, because the recursive call would reset the position of `BASE64_RUN`.
   return matchRanges(text, BASE64_RUN, (run) => ENCODED_ASCII.test(run)).filter(({ start, end }) => {
     const decoded = decodeBase64Text(text.slice(start, end - ((end - start) % 4)));
     return decoded !== undefined && FINDERS.some((find) => find(decoded).length > 0);
@@ -104,8 +114,12 @@ const COLOR = /(?:(?:\u001b|\\{1,4}(?:u001[bB]|x1[bB]|033|e)|#033|␛)\[|\u009b)
 /** A mask changes the context of its neighbors, so masking is repeated until nothing changes. */
 const MAX_PASSES = 6;
 
-/** In characters. The stages of an answer, and each attempt to fit it, mask the same texts. */
+/**
+ * The limits, in characters, of the cache of masked texts. Building an answer and fitting it to its size mask the
+ * same texts many times.
+ */
 const MAX_REMEMBERED = { each: 10_000, all: 2_000_000 };
+/** The overhead that is counted for each entry of that cache. */
 const ENTRY_CHARS = 50;
 const remembered = new Map<string, string>();
 let rememberedChars = 0;
@@ -239,7 +253,7 @@ export function maskArguments(items: readonly string[]): readonly string[] {
   return [masked];
 }
 
-/** Removing shorter text would garble a message, and so give it away. */
+/** Masking a shorter secret would also hit parts of ordinary words, from which a reader could guess the secret. */
 const MIN_KNOWN_CHARS = 4;
 
 /** Masks credentials whose values are known. */
@@ -250,7 +264,7 @@ export function removeSecrets(text: string, secrets: readonly string[]): string 
     .reduce((rest, secret) => rest.replaceAll(secret, '[REDACTED]'), text);
 }
 
-/** More secrets of one record do not fit into a quote. */
+/** Bounds the work for each finder. A quoted line has no room for more secrets than this. */
 const MAX_REWRITTEN_SECRETS = 100;
 
 /** Masks, in a flattened form of a record, the secrets that only the structure of the original reveals. */

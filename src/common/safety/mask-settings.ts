@@ -1,4 +1,8 @@
-/** Masks the credentials in what a container is started with: in captures, in answers, and in the lines of state. */
+/**
+ * *Masks* (replaces with `[REDACTED]`) the credentials in a container's *settings*: its environment variables,
+ * flags and configuration lines. More names count as secret here than in log text, since a setting such as
+ * `STRIPE_KEY` is seldom harmless.
+ */
 
 import { elementsOf } from '../json.ts';
 import { isSecretField, maskFields, maskSecrets } from './mask-secrets.ts';
@@ -15,7 +19,10 @@ const ABOUT_SECRET =
 const USER_AND_PASSWORD = /^\w{1,60}(?:\/|:(?!\d{1,5}(?:$|\/)))[^/]/;
 const ASSIGNED_NAME = /^[\w.-]{1,200}(?==)/;
 
-/** The value of a variable, flag or header: none if its name is a secret's, else with its credentials masked. */
+/**
+ * The value of a variable, flag or header: `[REDACTED]` if its name is a secret's, else the value with its
+ * credentials masked.
+ */
 export function maskSetting(name: string, value: string): string {
   const isSecret =
     isSecretName(name) ||
@@ -56,14 +63,17 @@ export function maskCommandLine(words: readonly unknown[]): string[] {
   return elementsOf(maskFields({ words }).words).map((word) => maskAssignment(String(word)));
 }
 
-/** `- name: X` before its value, in YAML or indented JSON; and that value. */
+/** The two lines of a variable in YAML or indented JSON: `- name: X`, and then `value: Y`. */
 const NAME_LINE = /^[ -]{1,80}"?name"?: "?([\w.-]{1,200})"?,?$/;
 const VALUE_LINE = /^( {1,80}"?value"?: )(.*)$/;
 /** A variable in `kubectl describe`, and in `docker inspect`. */
 const DESCRIBED = /^( {4,16})([A-Za-z_][\w.-]{0,200})(: {2,200})(.*)$/;
 const ASSIGNED = /"([A-Za-z_]\w{0,200})=([^"\\]{1,4096})"/g;
 const INLINE_PAIR = /"name": ?"([\w.-]{1,200})", ?"value": ?"([^"\\]{1,4096})"/g;
-/** A value under `data` that may be the base64 of a short key. The kind, which comes later, is not known yet. */
+/**
+ * A value under `data` that may be the base64 of a short key. kubectl prints `kind` later, so it is not yet known
+ * whether the object is a Secret.
+ */
 const SHORT_KEY = /^( {2,8}[\w.-]{1,253}: )(?=.{0,20}[a-z])(?=.{0,20}[A-Z])(?:[A-Za-z\d+/=]{4}){2,5}$/;
 
 /** Masks the settings in the output of kubectl and Docker, line by line. */

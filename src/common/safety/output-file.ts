@@ -1,3 +1,8 @@
+/**
+ * Writes files safely. A file is replaced atomically. An *output* is a report that `dsdebug` writes. It starts with
+ * a hash of its content, so that a later call overwrites only an unchanged report and never a user's own file.
+ */
+
 import { createHash, randomBytes } from 'node:crypto';
 import { closeSync, fsyncSync, openSync, renameSync, rmSync, write } from 'node:fs';
 import { lstat, open, readFile, realpath } from 'node:fs/promises';

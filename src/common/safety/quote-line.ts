@@ -1,3 +1,8 @@
+/**
+ * Turns a log line into a short quote for an answer: *cleaned* of control characters, with its secrets *masked* as
+ * `[REDACTED]`, and truncated.
+ */
+
 import { truncateText } from '../shorten.ts';
 import { cleanText } from './clean-text.ts';
 import { sanitizeLine } from './safe-output.ts';
@@ -10,7 +15,8 @@ export const MAX_QUOTE_CHARS = 300;
  * in `…`. Masking comes before truncation, so no partial secret is left at the end.
  */
 export function quoteLine(line: string, maxChars: number = MAX_QUOTE_CHARS): string {
-  // A secret's context is close to it, so text far beyond the limit need not be masked.
+  // A secret's context is close to it, so only four times the limit is masked. The margin is for text that masking
+  // shortens.
   const near = line.length > maxChars * 4 ? line.slice(0, maxChars * 4) : line;
   return truncateText(sanitizeLine(near).trimEnd(), maxChars);
 }

@@ -1,3 +1,9 @@
+/**
+ * *Sanitizes* answers, whose text comes from untrusted logs. That means *cleaning* (removing control characters and
+ * defusing chat markup) and *masking* (replacing secrets with `[REDACTED]`). A *page* is an answer's preformatted
+ * text, whose rows may end with a *citation*, `file:line`.
+ */
+
 import { memoize } from '../collections.ts';
 import { cleanName, cleanText, foldLines } from './clean-text.ts';
 import { isSecretField, maskSecrets } from './mask-secrets.ts';
@@ -43,7 +49,10 @@ export function sanitizeRow(row: string): string {
   return [row.slice(0, gap), row.slice(gap + CITATION_GAP.length)].map(sanitizeLine).join(CITATION_GAP);
 }
 
-/** Removes color codes first, because one can separate a key from its secret. Undefined if there is no secret. */
+/**
+ * Masks cleaned text. Color codes are removed first, because a color code can separate a key from its secret.
+ * Undefined if there is no secret.
+ */
 function maskCleaned(clean: string): string | undefined {
   const plain = clean.replace(SPELLED_COLOR, '');
   const masked = maskSecrets(plain);
@@ -56,7 +65,10 @@ function cleanAndMask(text: string): string {
   return maskCleaned(clean) ?? clean;
 }
 
-/** Masks the secrets that an answer would mask, even behind invisible characters. A text without one is not cleaned. */
+/**
+ * Masks the secrets that an answer would mask, even behind invisible characters. A text without secrets is returned
+ * unchanged.
+ */
 export function maskHidden(text: string): string {
   return maskCleaned(cleanText(text)) ?? text;
 }
@@ -67,7 +79,10 @@ export function sanitizeLine(text: string): string {
   return masked.includes('\n') ? foldLines(sanitizeLines(masked)) : masked;
 }
 
-/** Cleans and masks each line of a document on its own, so that a key quoted in one does not swallow the rest. */
+/**
+ * Cleans and masks each line of a document separately, so that a private key that starts in one line does not mask
+ * all later lines.
+ */
 export function sanitizeLines(text: string): string {
   return text.split('\n').map(sanitizeLine).join('\n');
 }

@@ -1,3 +1,5 @@
+/** Temporary files for data that must not stay on disk. */
+
 import { randomUUID } from 'node:crypto';
 import { openSync, unlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,8 @@
-/** Fits an answer into `max_bytes`. A tool declares what gives way and in which order; the search is here. */
+/**
+ * Fits an answer into `max_bytes`. A tool's *policy* builds the answer under *caps*, which are limits such as the
+ * number of rows. It also lists the *reductions* that lower those caps, least valuable content first. This file
+ * applies them until the answer fits. An *omission* tells the caller what was left out.
+ */
 
 import { partitionPoint } from '../binary-search.ts';
 import { type Omission, OmissionList } from '../omission.ts';
@@ -27,11 +31,14 @@ export interface SizePolicy<Caps, Answer> {
   reductions: readonly Reduction<NoInfer<Caps>>[];
   /** Builds the answer under some caps. What it reports to `omitted` is appended to the answer's `omissions`. */
   build(caps: Caps, omitted: OmissionList): Answer;
-  /** The call that shows what `build` reported without one. `index` counts the reported omissions. */
+  /**
+   * The tool call that shows an omission for which `build` gave no call. `index` is the omission's position among
+   * those reported.
+   */
   followUp?(what: string, index: number): SuggestedCall | undefined;
   /**
-   * A second size that must be within the limit, to keep headroom. It guides the search, so
-   * that usually only the result is sanitized: `jsonBytes` makes fitting a long list much faster.
+   * A cheaper measure of size, such as `jsonBytes`, which must also be within the limit. The search then uses only
+   * this measure and sanitizes just its result, which makes fitting a long list much faster.
    */
   measure?(answer: NoInfer<Answer>, caps: Caps): number;
   /** Replacements, best first, for an answer that is too large after all reductions. */

@@ -1,7 +1,13 @@
 /**
- * The one test for a change of rate. It finds the interval in which events are most or least frequent against the rest (a scan
- * statistic; Kulldorff 1997), accepts it above a limit that grows with what was tried, removes it, and looks again.
+ * The shared test for a change in the rate of events. It finds the interval in which events are most or least
+ * frequent compared with the rest (a scan statistic; Kulldorff 1997), accepts it above a limit that grows with the
+ * number of tests, removes it, and looks again.
+ * - A *shift* is an accepted interval: a rise or a fall.
+ * - A *burst* or *clump* is a group of events that come together, and so are not independent evidence.
+ * - A *swell* is a slow, moderate change, such as daily traffic. It is not reported.
+ * - A *habit* is a set of shifts that are many or periodic, and so are normal for the series.
  */
+
 import { sumBy } from '../counting.ts';
 import { median, quantile } from './quantile.ts';
 
@@ -14,7 +20,7 @@ export interface Cell {
 
 /** Events on an axis from 0 to `length`. The axis counts their opportunities: time, or requests in their order. */
 export interface EventSeries {
-  /** In order, each with at least one event. The test takes time quadratic in their number; see `coarsen`. */
+  /** In order, each with at least one event. The test takes time quadratic in the number of cells; see `coarsen`. */
   readonly cells: readonly Cell[];
   readonly length: number;
   /**
@@ -36,29 +42,45 @@ export interface RateShift extends Cell {
   readonly score: number;
 }
 
-/** The chance that a family of series without any change gives one. An analysis tests several families. */
+/**
+ * The accepted chance of reporting any shift in a family of series that have no change. A family is the series that
+ * are tested together.
+ */
 const FALSE_ALARM_RATE = 0.01;
 /** With enough records any difference is significant, so a rate must also differ by this factor. */
 export const MIN_FACTOR = 3;
-/** What happens more often than this in one log is the way in which the series behaves. */
+/** The search stops at this many shifts, and they then count as a habit. */
 const MAX_SHIFTS = 8;
 const MAX_BINS = 60;
 /**
- * A swell fills more than `share` of the axis and stays within `factor` of the usual rate. Over the part `edge` of its
- * width, on both sides of its ends, the rate moves by less than the part `step` of the whole difference.
+ * A swell fills at least `share` of the axis, and its rate is within `factor` of the usual rate. It also has no
+ * sharp ends: the rates just inside and just outside an end, each measured over `edge` of the swell's width, differ
+ * on average by at most `step` of the difference between the swell's rate and the usual rate.
  */
 const SWELL = { share: 0.05, factor: 10, edge: 1 / 10, step: 2 / 3 };
-/** A period is known after this many repeats, if four in five are within this share of it. */
+/**
+ * Gaps are periodic if there are at least `repeats` of them, and `share` of them are within `tolerance` of their
+ * median.
+ */
 const PERIOD = { repeats: 3, tolerance: 0.2, share: 0.8 };
-/** A line on a timer varies far less than a random one, so a few missed turns are a change. */
+/**
+ * The variance of events on a timer, relative to random events. It is low, so that a few missed ticks count as a
+ * change.
+ */
 const TIMER_DISPERSION = 0.3;
 
-/** The log-likelihood ratio that the best of some intervals in one of some series must exceed. */
+/**
+ * The log-likelihood ratio that a score must exceed if it is the best of `intervals` intervals in each of `series`
+ * series (a Bonferroni correction).
+ */
 export function limitFor(series: number, intervals = 1): number {
   return Math.log((Math.max(1, series) * Math.max(1, intervals)) / FALSE_ALARM_RATE);
 }
 
-/** The log-likelihood ratio of `inside` against `outside` events, if the share `exposure` of them is expected inside. */
+/**
+ * The log-likelihood ratio for `inside` events in an interval and `outside` events elsewhere, if the share
+ * `exposure` of all events is expected inside.
+ */
 export function likelihoodRatio(inside: number, outside: number, exposure: number): number {
   const all = inside + outside;
   return term(inside, all * exposure) + term(outside, all * (1 - exposure));
@@ -100,21 +122,25 @@ export function findShifts(series: EventSeries, direction: 'rise' | 'fall', trie
       const { count, expected, score } = shift;
       if (score < Math.max(limit, habitual)) return false;
       if (series.moment === undefined) return true;
-      // The sizes of bursts have a long tail, which their variance does not show.
+      // The sizes of bursts have a long tail, which their variance does not show. So a rise must also far exceed
+      // the largest excess of any other cell.
       if (direction === 'rise') return count - expected > MIN_FACTOR * largest;
-      // A surge raises the mean rate, but the return from it is no fall.
+      // A surge raises the mean rate, but the return from a surge is no fall. So the count must also be below half
+      // of what the median rate before the shift predicts, and the score, scaled to that rate, must reach half the
+      // limit.
       const usualShare = medianRateBefore(cells, shift) / rate;
       return count * 2 < expected * usualShare && score * usualShare * 2 >= limit;
     });
 }
 
+/** More events than this are joined into about this many cells, since the test is quadratic in the cells. */
 const SHARE_CELLS = 120;
-/** One hiccup delays all concurrent operations, so the slow ones within this time are one event. */
+/** One brief stall delays all concurrent operations, so slow operations within this time count as one event. */
 export const HICCUP_MS = 3_000;
 
 /**
- * The runs in which a share rises, each with its events.
- * @param events the trials that are events, by their position among all, in order
+ * The stretches of trials in which the share of events rises, each with its events.
+ * @param events the trials that are events, by their position among all trials, in order
  */
 export function findShareRises(
   events: readonly number[],
@@ -130,7 +156,10 @@ export function findShareRises(
   );
 }
 
-/** The best interval may span several incidents. Within one, a gap of k median gaps has a chance of 2^-k. */
+/**
+ * Splits events at unusually long gaps, since the best interval may span several incidents. Within an incident, a
+ * gap of k times the median gap has a chance of 2^-k.
+ */
 function splitAtLulls(events: readonly number[]): number[][] {
   const gaps = events.slice(1).map((at, i) => at - (events[i] ?? at));
   const maxGap = (median(gaps) * limitFor(1, events.length)) / Math.LN2;
@@ -150,7 +179,7 @@ function countBetween(cells: readonly Cell[], low: number, high: number): number
   });
 }
 
-/** The counts in equal bins from 0 to `length`. Each has about two cells or more. */
+/** The counts in equal bins from 0 to `length`. There is about one bin for every two cells, up to `MAX_BINS`. */
 function binned(cells: readonly Cell[], length: number): number[] {
   const size = Math.min(MAX_BINS, Math.ceil(cells.length / 2) + 2);
   const edge = (i: number): number => (i < size ? (i * length) / size : Infinity);
@@ -175,7 +204,10 @@ function isSwell({ cells, length }: EventSeries, { from, to, count }: RateShift,
   return sumBy(steps, Math.abs) <= steps.length * difference * SWELL.step;
 }
 
-/** The best interval that touches none of those taken, against what they leave. */
+/**
+ * The highest-scoring interval that touches none of the `taken` shifts, compared with the series outside those
+ * shifts.
+ */
 function bestInterval(
   { cells, length, moment }: EventSeries,
   direction: 'rise' | 'fall',
@@ -196,7 +228,7 @@ function bestInterval(
     for (const shift of taken)
       if (shift.end + Number(!isRise) > first) lastEnd = Math.min(lastEnd, shift.first - Number(!isRise));
     for (let end = first, count = 0; end <= lastEnd; count += cells[end++]?.count ?? 0) {
-      // The rate of most events is the usual one, however dense the others are.
+      // A fall holds at most half of the events: the rate at which most events occur is the usual rate.
       if (!isRise && count > total / 2) break;
       const to = ends[end] ?? 0;
       const width = isRise ? to - from + (moment ?? 0) : to - from - (moment ?? 0);
@@ -204,7 +236,7 @@ function bestInterval(
       const outside = (total - count) * width;
       if (width <= 0 || width >= room || (isRise && end === first)) continue;
       if (isRise ? inside < MIN_FACTOR * outside : outside < MIN_FACTOR * inside) continue;
-      // A rise was chosen to begin at an event, so that one proves nothing.
+      // A rise is chosen to begin at an event, so its first burst is not counted as evidence.
       const chosen = isRise ? Math.min(count, burst) : 0;
       const misses =
         moment === undefined
@@ -221,7 +253,10 @@ function countOf(cells: readonly Cell[]): number {
   return sumBy(cells, ({ count }) => count);
 }
 
-/** The usual number of records in one burst. 1 for a series without pauses, whose variance shows its clumps. */
+/**
+ * The usual number of records in one burst. It is 1 if the cells cover more than half of the axis, since
+ * `dispersion` then measures the clumps.
+ */
 function burstSize({ cells, length, moment, isClumped }: EventSeries): number {
   if (isClumped)
     return quantile(
@@ -273,8 +308,8 @@ function isOnTimer({ cells, moment }: EventSeries): boolean {
 }
 
 /**
- * Whether some intervals are the way in which a series behaves: they are many, or they begin with a constant period and
- * none is missing at either end of the axis.
+ * Whether some intervals are normal for a series: there are at least `MAX_SHIFTS`, or they begin with a constant
+ * period and no repeat is missing at either end of the axis.
  */
 export function isHabit(
   intervals: readonly Pick<Cell, 'from'>[],
@@ -293,7 +328,10 @@ function join(first: Cell, second: Cell): Cell {
 
 const MAX_CELLS = 240;
 
-/** Sorts cells and joins those that begin less than `step` apart. The step doubles until they are few enough to test. */
+/**
+ * Sorts cells and joins those that begin less than `step` apart. The step doubles until at most `MAX_CELLS` remain,
+ * which bounds the time of the quadratic test.
+ */
 export function coarsen(cells: readonly Cell[], step: number): Cell[] {
   let joined = cells.toSorted((a, b) => a.from - b.from);
   let width = step;

@@ -10,7 +10,10 @@ export interface Failures {
 /** 5%, with room for rounding: 3 of 3 against 0 of 3 has exactly that chance. */
 const LEVEL = 0.05 + 1e-9;
 
-/** The chance that `higher` gets at least its number of all the failures, if both fail equally often. */
+/**
+ * The chance that `higher` has at least its observed number of failures, given the total, if both series fail
+ * equally often.
+ */
 export function fisherTest(higher: Failures, lower: Failures): number {
   const failed = higher.failed + lower.failed;
   let logChance =

@@ -1,7 +1,7 @@
 /**
- * The one test for a change of level, in the numbers of log lines and in metrics. It finds the interval whose mean is
- * farthest from the rest, and compares the likelihood of the values with and without a change there. Its scores are
- * log-likelihood ratios, which must exceed `limitFor`, like those of the test for rates.
+ * The shared test for a change of *level*, the mean of a series, in the numbers of log lines and in metrics. It
+ * finds the interval whose mean is farthest from the rest, and compares the likelihood of the values with and
+ * without a change there. Its scores are log-likelihood ratios, which must exceed `limitFor` of `change-test.ts`.
  */
 
 /** The indexes from `from` up to, but not including, `to`. */
@@ -12,20 +12,23 @@ export interface IndexRange {
 
 /** What is assumed of values that do not change. */
 export interface Noise {
-  /** The variance of values that have not varied so far. */
+  /** A floor for the variance, so that a tiny change in a constant series does not get an infinite score. */
   readonly minVariance: number;
-  /** Whether a value may depend on the one before it, up to a random walk. */
+  /** Whether a value may depend on the previous value, in the extreme as a random walk. */
   readonly isCorrelated: boolean;
 }
 
-/** The autocorrelations that are tried. */
+/**
+ * The autocorrelations that are tried, from independent values (0) to nearly a random walk. The code calls each a
+ * `memory`.
+ */
 const MEMORIES = [0, 0.2, 0.4, 0.6, 0.75, 0.85, 0.92, 0.97, 0.999];
 
 /**
- * The interval that explains most of the variance. Intervals of growing width are tried, and the ends of the best one
- * are then moved, which takes linear time.
- * @param cuts the indexes at which it may begin and end, ascending
- * @param level what it is compared with, if that is known. Otherwise the mean of the other values.
+ * The interval whose own mean explains the most variance. For linear time, a coarse search tries widths that grow
+ * by 30%, in steps of a quarter width. The ends of the best interval are then refined twice.
+ * @param cuts the indexes at which the interval may begin and end, ascending
+ * @param level the level to compare the interval with, if that is known. Otherwise the mean of the other values.
  */
 export function oddInterval(
   values: Float64Array,
@@ -57,7 +60,8 @@ export function oddInterval(
 
 /** The evidence that an interval has a level of its own. */
 export function shiftScore(values: Float64Array, { from, to }: IndexRange, noise: Noise): number {
-  // Real noise has outliers, so a short interval is judged as if the tails were heavy.
+  // Real noise has outliers, so a short interval gets few degrees of freedom (3 for a single value), which means
+  // heavy tails.
   return shapeScore(values, new Float64Array(values.length).fill(1, from, to), noise, 2 + (to - from) ** 2);
 }
 
@@ -90,7 +94,10 @@ export function shapeScore(
   return ((degrees + 1) / 2) * Math.log1p(tSquared / degrees) || 0;
 }
 
-/** The inner product of two lists, after the share `memory` of each value is taken from the next one. */
+/**
+ * The inner product of two lists as a function of `memory`, after `memory` times the previous value is subtracted
+ * from each value.
+ */
 function product(a: Float64Array, b: Float64Array): (memory: number) => number {
   let [same, lagged] = [(a[0] ?? 0) * (b[0] ?? 0), 0];
   const ends = same + (a.at(-1) ?? 0) * (b.at(-1) ?? 0);

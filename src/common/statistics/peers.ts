@@ -1,4 +1,8 @@
-/** Decides whether one of several peers stands far apart from the others, and states it. */
+/**
+ * Finds and describes outliers among *peers*: nodes that should behave alike, such as the replicas of a service.
+ * The *level* of a node or a group is the median or the share of its values. The *odd* nodes are those whose level
+ * is far from that of the *others*.
+ */
 
 import { sumBy } from '../counting.ts';
 import { listAndCount } from '../shorten.ts';
@@ -10,22 +14,25 @@ import { logLikelihoodRatio } from './significance.ts';
 /** The values of one measure on one node. */
 export interface Peer {
   readonly name: string;
-  /** Its group in each way of dividing the peers, such as by version and by zone. */
+  /** The peer's group under each way of dividing the peers, such as by version and by zone. */
   readonly groups: readonly (string | undefined)[];
-  /** None is NaN. */
+  /** No value is NaN. */
   readonly values: Float64Array;
 }
 
 export interface Scale {
   /** `share`: each value is 1 for an event, such as a failure, and else 0. */
   readonly statistic: 'median' | 'share';
-  /** Whether the odd one is looked for below the others. */
+  /** Whether the odd peer is looked for below the others, and not above them. */
   readonly isLow?: boolean;
   /** The level from which ratios are taken, such as 100 for a success rate in percent. By default 0. */
   readonly origin?: number;
   /** A gap up to this size does not matter, whatever its ratio. */
   readonly minGap: number;
-  /** The log-likelihood ratio that the odd one's values must reach against those of the others. With 0, one value is enough. */
+  /**
+   * The log-likelihood ratio that an odd peer's values must reach against those of the others. With 0, a single
+   * value is enough.
+   */
   readonly minEvidence: number;
 }
 
@@ -38,32 +45,36 @@ interface Standing<Member extends Peer = Peer> {
 }
 
 export interface Apart<Member extends Peer = Peer> {
-  /** The farthest first. */
+  /** The outliers, the most extreme first. */
   readonly odd: readonly [Standing<Member>, ...Standing<Member>[]];
-  /** The nearest to them first. */
+  /** The remaining nodes or groups, starting with the nearest to the outliers. */
   readonly others: readonly [Standing<Member>, ...Standing<Member>[]];
 }
 
-/** Of two nodes, neither is the odd one. Two groups are compared, since they are meant to be alike. */
+/**
+ * With only two nodes, nothing says which is the outlier. Two groups are still compared, since they are meant to be
+ * alike.
+ */
 const MIN_PEERS = 3;
 /**
- * Several stand apart together if they are at most this share, so that they do not hide each other. A larger minority
- * may have another role, so its ratio must be one that roles seldom give.
+ * Up to this share of the peers may be outliers together, so that they do not hide each other. A larger minority
+ * may simply have another role, so its level must differ by `LARGE_MINORITY_RATIO`, which roles seldom cause.
  */
 const MAX_ODD_SHARE = 0.25;
 const LARGE_MINORITY_RATIO = 8;
 /**
- * The gap to the nearest of the others must pass one of these bars: as a ratio, and as a multiple of their range. A few
- * others may agree by chance, so their range says less.
+ * The gap between an outlier and the nearest other peer must pass one row. With at least `others` other peers, the
+ * two levels must differ by the factor `ratio`, and by `ranges` times the range of the others. For example, 300 ms
+ * stands apart from 90 and 100 ms. Few peers may agree by chance, so they need a higher ratio.
  */
 const BARS = [
   { others: 1, ratio: 3, ranges: 2 },
   { others: 3, ratio: 2, ranges: 2 },
   { others: 4, ratio: 1.5, ranges: 8 },
 ];
-/** A group is not told for what a few of its nodes do. */
+/** A group is an outlier only if this share of its nodes are, so that a few nodes do not get their group blamed. */
 const MIN_SHARE_OF_GROUP = 0.75;
-/** Fewer values may be those of a cold start. */
+/** An outlier needs this many values. Fewer may all come from a cold start. */
 export const MIN_VALUES = 4;
 const [ODD_SHOWN, OTHERS_NAMED] = [8, 2];
 const UNIT_CHARS = 20;
@@ -91,7 +102,7 @@ export function findApart<Member extends Peer>(
   return nodes.length >= MIN_PEERS ? apartAmong(nodes, scale) : undefined;
 }
 
-/** The values that a peer may have. */
+/** The finite values, as `Peer.values` requires. */
 export function finiteOf(values: Float64Array): Float64Array {
   for (let i = 0; i < values.length; i++)
     if (!Number.isFinite(values[i])) return values.filter(Number.isFinite);
@@ -136,8 +147,9 @@ function isFar(
 }
 
 /**
- * Whether the single values divide as the levels do. The median of a few values, or of a mix of short and long ones, can
- * lie anywhere.
+ * Whether the individual values confirm the gap between the levels: an outlier's values must lie beyond the middle
+ * of the gap far more often than those of the others. The median of a few values, or of a mix of low and high
+ * values, can lie anywhere.
  */
 function isBeyondChance({ odd, others }: Apart, scale: Scale): boolean {
   const middle = ((odd.at(-1) ?? odd[0]).level + others[0].level) / 2;
@@ -167,7 +179,7 @@ export function oddOne<Item>(peers: readonly Item[], valueIn: (peer: Item) => un
 
 /**
  * `median receiveBlock: datanode019 13 s; 49 others 2.2 to 4.5 s`
- * @param write words a level, with its unit
+ * @param write formats a level, with its unit
  */
 export function describeApart(
   measure: string,
@@ -191,7 +203,7 @@ function nameOf({ name, members }: Standing): string {
   return name.includes(node) ? name : node.includes(name) ? node : `${name} (${node})`;
 }
 
-/** The one node that stands farthest apart, or else the name of its group. */
+/** The name of the most extreme outlier: of its node if it has only one, or else of the group. */
 export function oddName({ odd: [{ name, members }] }: Apart): string {
   const [first] = members;
   return first && members.every((member) => member.name === first.name) ? first.name : name;

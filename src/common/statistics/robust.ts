@@ -1,4 +1,4 @@
-/** Order statistics of long typed arrays, and the scores that are built on them. */
+/** Estimates of level and spread that a few outliers do not distort, for long series of numbers. */
 
 import type { IndexRange } from './level-test.ts';
 import { median } from './quantile.ts';

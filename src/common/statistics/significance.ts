@@ -1,3 +1,5 @@
+/** Measures how strong the evidence is that two proportions differ, such as the error rates of two nodes. */
+
 /**
  * The log-likelihood ratio of two separate hit rates against one common rate: half the G-test statistic (Dunning
  * 1993). It is 0 if the rates are equal.

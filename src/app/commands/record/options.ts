@@ -1,4 +1,8 @@
-/** The options that describe a system and its recording. */
+/**
+ * The options that `dsdebug record` and `provoke` share. They describe a *system*, which is a command and the
+ * services that it needs, and how to record it. A *tap* is a proxy that sees a service's messages, and a *fault* is
+ * an injected disturbance.
+ */
 
 import { ACTIONS } from '#experiments/faults/actions';
 import type { CommandSpec } from '../define-command.ts';

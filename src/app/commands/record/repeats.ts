@@ -19,7 +19,7 @@ export function progressBar({ runs, wanted, progress }: Repeat): string {
   return `${'█'.repeat(done)}${'░'.repeat(BAR_CHARS - done)} ${progress}`;
 }
 
-/** Prints the counts, and the differences if there are runs of both sorts. */
+/** Prints the counts of the runs. If some runs failed and some passed, also prints what distinguishes them. */
 export async function printRepeats(
   repeat: Repeat,
   { out, system }: RecordSettings,

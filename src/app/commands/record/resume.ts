@@ -1,4 +1,8 @@
-/** Joins the options of `dsdebug provoke --resume` with those that the search was begun with. */
+/**
+ * Joins the options of `dsdebug provoke --resume` with the stored options of the *search* that it continues. A
+ * search tries injected faults until a command fails. Its earlier runs only count if the system is the same, so
+ * most options must not change. Secrets are stored masked, and must be given again.
+ */
 
 import { resolve } from 'node:path';
 import { errorReason } from '#common/errors';
@@ -9,18 +13,18 @@ import { COMMAND, type Origin, readSearch, type SavedSearch } from '#experiments
 import { DEFAULT_MAX_MS } from '#experiments/provoke';
 import type { CommandInput } from '../define-command.ts';
 
-/** These belong to one call, and are not stored. */
+/** The options that apply to one call only, and are not stored. */
 const OF_ONE_CALL = ['resume', 'out', 'report', 'json', 'max-runs'];
-/** These are stored, and may be changed without making the earlier runs those of another system. */
+/** The stored options that may change on resuming, since they do not alter the system under test. */
 const CHANGEABLE = ['max-time', 'port', 'host', 'ready-timeout', 'seed'];
 
 export interface Resumption {
-  /** The folder of the search, from its working folder. */
+  /** The folder that holds the search's runs, as a path that is valid in the search's working directory. */
   readonly folder: string;
   readonly saved: SavedSearch;
-  /** As if the search were begun again. */
+  /** The stored and the new options together, as if the user had typed them all. */
   readonly input: CommandInput;
-  /** Whether the user's shell is in the working folder. */
+  /** Whether the user started this command in the search's working directory. */
   readonly isInCwd: boolean;
 }
 
@@ -63,7 +67,8 @@ export function resume(name: string, input: CommandInput): Resumption {
   } catch (error) {
     throw new UserError(`the search ran in ${origin.cwd}, which cannot be used: ${errorReason(error)}.`);
   }
-  // The budget that has just run out may be too small for more than the plain runs.
+  // A stored time limit is kept only if it is above the default. A shorter limit may be used up by the first runs,
+  // which have no faults.
   const { 'max-time': times = [], ...stored } = origin.options;
   const longer = times.filter((seconds) => 1_000 * Number(seconds) > DEFAULT_MAX_MS);
   const options: Origin['options'] = { ...stored, 'max-time': longer, ...given };
@@ -84,7 +89,7 @@ export function resume(name: string, input: CommandInput): Resumption {
   };
 }
 
-/** Some options as they are typed. */
+/** The named options as they would be typed in a shell. */
 export function wordsOf(
   { command }: CommandInput,
   options: Origin['options'],

@@ -1,4 +1,7 @@
-/** Runs `dsdebug race`. */
+/**
+ * Runs `dsdebug race`, which interleaves the steps of two commands to find a race between them, and prints its
+ * progress and its report.
+ */
 
 import { constants } from 'node:os';
 import { checkOutputPath, writeOutput } from '#common/safety/output-file';
@@ -14,7 +17,10 @@ import { StatusLine } from './status-line.ts';
 
 const STATUS = { passed: 0, found: 1, incomplete: 3, interrupted: 128 };
 
-/** @returns the status of its verdict, plus the number of a signal that ended it @throws UserError if the commands fail with no race */
+/**
+ * @returns the exit status for the verdict, or 128 plus the number of the signal that interrupted the search
+ * @throws UserError if the commands fail even without a race
+ */
 export async function race(input: CommandInput, terminal: Terminal): Promise<number> {
   const [a, b, ...more] = input.positionals;
   if (!a?.trim() || !b?.trim() || more.length > 0)

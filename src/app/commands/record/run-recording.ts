@@ -1,4 +1,8 @@
-/** Runs `dsdebug record`. Standard output is the command's, the variables if there is none, or the result of repeats. */
+/**
+ * Runs `dsdebug record`, which saves the output and telemetry of a command and its services. Standard output shows
+ * the command's own output. Without a command it shows the environment variables to set, and with `--repeat` the
+ * result of all runs.
+ */
 
 import { basename } from 'node:path';
 import { counted } from '#common/plural';
@@ -16,9 +20,13 @@ import { printRepeats, progressBar } from './repeats.ts';
 import { Session } from './session.ts';
 import type { RecordSettings } from './settings.ts';
 
+/** The shell's status for a command that SIGINT ended. */
 const INTERRUPTED = 130;
 
-/** @returns the command's exit status, or 1 if one of its repeats failed; 2 if that is 0, and something was not written or a fault of the repeats never fired */
+/**
+ * @returns the command's exit status or, with `--repeat`, 1 if a run failed. In place of 0, it returns 2 if
+ * something could not be written or a fault of the repeated runs never fired, and 130 after an interruption.
+ */
 export function record(settings: RecordSettings, terminal: Terminal): Promise<number> {
   const { repeat } = settings;
   return repeat === undefined ? recordOne(settings, terminal) : recordMany(settings, repeat, terminal);
@@ -74,7 +82,7 @@ async function recordMany(settings: RecordSettings, wanted: number, terminal: Te
   return repeat.runs.length < wanted ? INTERRUPTED : 0;
 }
 
-/** Says what was saved, and what it lacks. @returns whether all could be written */
+/** Prints what was saved, and what the recording lacks. @returns whether everything could be written */
 function reportRecording(recording: Recording): boolean {
   const { say, folders, hasTelemetry, wireLog, outcome } = recording;
   say(`recorded ${describeCounts(recording)}`);

@@ -1,4 +1,7 @@
-/** Runs `dsdebug provoke`. */
+/**
+ * Runs `dsdebug provoke`: starts or resumes a *search* for an injected fault that makes a command fail, prints the
+ * answer and writes the report.
+ */
 
 import { constants } from 'node:os';
 import { ACTION_NAMES, type Action } from '#common/fault';
@@ -27,7 +30,10 @@ const MAX_NUMBER = 1_000_000_000;
 const MAX_MARGIN_MS = 600_000;
 const STATUS = { 'nothing found': 0, found: 1, void: 2, inconclusive: 3, interrupted: 128 };
 
-/** @returns the status of its conclusion, plus the number of a signal that ended it @throws UserError if the system cannot run, or always fails */
+/**
+ * @returns the exit status for the conclusion, or 128 plus the number of the signal that interrupted the search
+ * @throws UserError if the system cannot run, or always fails
+ */
 export async function provoke(typed: CommandInput, terminal: Terminal): Promise<number> {
   const [report, folder] = [typed.text('report'), typed.text('resume')];
   const rules = { parameter: '--report', endings: ['.html', '.md', '.xml'], baseFolder: process.cwd() };
@@ -70,7 +76,8 @@ export async function provoke(typed: CommandInput, terminal: Terminal): Promise<
   using _reports = session.reportProgress();
   await session.run(() => prepared.run(() => experiment.advance()));
   const answer = prepared.answer();
-  // The command is quoted, and masking it again could remove a quote.
+  // Commands are left as they are: they are already quoted for the shell, and masking them again could remove a
+  // quote.
   const safe = mapStrings(answer, (text, field) => (field.endsWith('command') ? text : sanitizeLine(text)));
   terminal.out(input.flag('json') ? `${JSON.stringify(safe, null, 2)}\n` : renderAnswer(safe));
   if (reportPath !== undefined) {

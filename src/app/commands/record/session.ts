@@ -1,4 +1,7 @@
-/** An experiment on the command line: its messages, its line of progress, and the signals that interrupt it. */
+/**
+ * What `dsdebug record` and `provoke` share while they run the user's programs: messages, the progress line, and
+ * the signals that interrupt them. The *workspace* holds the recording and outlasts restarts of those programs.
+ */
 
 import { setFlagsFromString } from 'node:v8';
 import { hasTaps } from '#experiments/system/spec';
@@ -8,7 +11,7 @@ import type { RecordSettings } from './settings.ts';
 import { onSignals } from './signals.ts';
 import { StatusLine } from './status-line.ts';
 
-/** Where no line is redrawn, as in a CI log, one is printed after this much silence. */
+/** Where the progress line cannot be redrawn, as in a CI log, progress is printed after this much silence. */
 const SILENCE_MS = 6_000;
 
 export class Session {
@@ -41,7 +44,7 @@ export class Session {
     this.workspace = openWorkspace(system, { out, otlp, isRepeated, say: this.say, onListening });
   }
 
-  /** Until the result is disposed of. */
+  /** Prints progress during silences, if there is no progress line, until the result is disposed of. */
   reportProgress(): Disposable {
     if (!this.status.isEnabled) this.#silence = setInterval(() => this.say(this.#progress()), SILENCE_MS);
     return {
@@ -69,8 +72,8 @@ export class Session {
 }
 
 /**
- * Keeps the young generation at its first size. A tap makes nothing but garbage, and the buffers that it has read are only
- * freed when that generation is full.
+ * Keeps V8's young generation at its initial size, to save memory. A tap (a proxy for a service's messages) makes
+ * only short-lived objects, and the buffers that it has read are freed only when that generation is full.
  */
 function collectEarly(): void {
   setFlagsFromString('--semi-space-growth-factor=1');

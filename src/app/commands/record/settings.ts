@@ -1,4 +1,7 @@
-/** Checks the options of `dsdebug record`. */
+/**
+ * Checks the options of `dsdebug record` and `provoke`, and merges them with the YAML file of `--system`. A
+ * *system* is a command and the services that it needs. A *tap* is a proxy that sees a service's messages.
+ */
 
 import { resolve, sep } from 'node:path';
 import { distinct } from '#common/collections';
@@ -23,6 +26,7 @@ import {
 import type { CommandInput } from '../define-command.ts';
 import { SYSTEM_OPTIONS } from './options.ts';
 
+/** The standard port of OTLP over HTTP. */
 const USUAL_PORT = '4318';
 
 export interface RecordSettings {
@@ -93,7 +97,7 @@ function readServices(input: CommandInput, { services: ofFile, env }: SystemSpec
   const signs = valuesByName(input, 'ready', "NAME=PORT or NAME=TEXT, such as db=5432 or api='Listening on'");
   const taps = valuesByName(input, 'tap', 'NAME=PORT or NAME=PORT:TO_PORT, such as db=6379');
   const known = new Map(ofFile.map((service) => [service.name, service]));
-  // A server that is only tapped is there before any service starts.
+  // A name with a tap and no command is a server that already runs, so it comes before the services to start.
   const running = [...taps.keys()].filter((name) => !known.has(name) && !commands.has(name));
   for (const { name, replica } of ofFile)
     if (replica && [name, replica.group].some((one) => taps.has(one) || commands.has(one) || signs.has(one)))
@@ -163,7 +167,10 @@ export function wholeNumber(what: string, text: string, min: number, max: number
   return Number(text);
 }
 
-/** The words of the options that describe the system, with which `record` runs it again, also while the usual port is taken. */
+/**
+ * The arguments with which `dsdebug record` runs this system again. The default OTLP port becomes 0, meaning any
+ * free port, since it may be in use.
+ */
 export function systemWords(input: CommandInput): { options: string[]; operands: string[] } {
   const options = Object.entries(SYSTEM_OPTIONS).flatMap(([name, { type }]) => {
     if (name === 'out') return [];

@@ -1,3 +1,5 @@
+/** The progress line of a long command, which stays at the bottom of the terminal without disturbing other output. */
+
 const REDRAW_MS = 250;
 const ERASE_LINE = '\r\x1b[K';
 const LINE_FEED = 10;

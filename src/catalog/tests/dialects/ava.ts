@@ -1,18 +1,22 @@
 /**
- * AVA writes a failed test and its message with nothing between them, as `✘ [fail]: sells once sold twice`. Only the
- * report, between two rules, tells them apart: there, the name has a line of its own.
+ * Reads the output of the test runner AVA. AVA prints a failed test's name and message with no separator, as in `✘
+ * [fail]: sells once sold twice`. Only its final *report*, which stands between two horizontal rules, has the name
+ * on a line of its own. This class matches those headings with the earlier lines to split name from message.
  */
 
 import type { RunnerLine } from '../runners.ts';
 import type { Dialect } from './dialect.ts';
 
-/** The report has the error that these stand for. */
+/** Messages that say nothing. The report has the actual error. */
 const VAGUE = /^(?:Error thrown in test|Rejected promise returned by test|)$/;
 /** A failed hook of one test, as `shop › beforeEach function for sells once`. */
 const HOOK = /(?<=^|› )(?:beforeEach|afterEach(?:\.always)?) (?:hook|function|postcondition) for /;
 /** The report adds this to the name of a hook. */
 const PHASE = / \(postcondition failure after (?:a test|the test file)\)$/;
-/** The report is in the order of the failures, but a log may lack parts of it. */
+/**
+ * How many of the pending failures a heading is compared with. The report keeps their order, but a log may lack
+ * parts of it.
+ */
 const MAX_SKIPPED = 5;
 
 export class AvaDialect implements Dialect {

@@ -1,4 +1,7 @@
-/** The code for a runner whose lines mean nothing one by one, such as one that spreads a test's name over several. */
+/**
+ * A *dialect* is the code for a test runner whose lines cannot be understood one at a time by the regular
+ * expressions of `patterns/runners.yaml`, for example because a test's name spans several lines.
+ */
 
 import type { RunnerLine } from '../runners.ts';
 

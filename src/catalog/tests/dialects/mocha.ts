@@ -10,8 +10,9 @@ import { type RunnerLine, SUITE_SEPARATOR } from '../runners.ts';
 import type { Dialect } from './dialect.ts';
 
 const FAILING = /^(\d{1,9}) failing$/;
-/** `"after each" hook: cleanUp for "sells once"`. One that belongs to no test ends with `in "shop"`. */
+/** `"after each" hook: cleanUp for "sells once"`. A hook that belongs to no test ends with `in "shop"`. */
 const HOOK = /^(?<hook>"(?:before|after) (?:each|all)" hook.{0,300}?)(?: for "(?<test>.{1,400})")?$/;
+/** Ends a heading whose final colon never comes, as in a truncated log. */
 const MAX_DEPTH = 30;
 
 export class MochaDialect implements Dialect {
@@ -33,7 +34,8 @@ export class MochaDialect implements Dialect {
     }
     if (match?.role === 'pass') {
       this.#lastPassed = match.groups.name;
-      // A test of another suite may have the title of one that failed, so this is not its rerun.
+      // The name is dropped: a test of another suite may have the title of a failed test, and must not count as its
+      // rerun.
       return { ...match, groups: {} };
     }
     if (match?.role !== 'listed') return match;

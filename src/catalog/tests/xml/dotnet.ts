@@ -1,10 +1,16 @@
-/** The reports of .NET's runners, in which a test has its result in an attribute: NUnit 2 and later, and TRX. */
+/**
+ * Reads the XML reports of .NET's test runners: NUnit 2 and later, and TRX. Both give a test's result in an
+ * attribute, so one class reads them, with a `Layout` of names for each format.
+ */
 
 import { isFrame } from '#formats/logs/stack-trace';
 import { joinMessage } from '../results.ts';
 import { type Case, type Dialect, type Element, firstLinesOf, type Report, withOutput } from './report.ts';
 
-/** The names of a format's elements and attributes. Of several attributes, the first that is there counts. */
+/**
+ * The names of a format's elements and attributes. Where several attributes are listed, the first that is present
+ * counts.
+ */
 export interface Layout {
   readonly runner: string;
   readonly test: string;
@@ -13,7 +19,7 @@ export interface Layout {
   readonly name: readonly string[];
   readonly result: string;
   readonly times: readonly [start: string, end: string];
-  /** The elements with the reason for a failure, each after its parent. */
+  /** The elements with the reason for a failure, as `parent/element`. */
   readonly messages: readonly string[];
   readonly output: readonly string[];
 }

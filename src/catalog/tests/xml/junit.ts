@@ -1,9 +1,12 @@
-/** JUnit's XML, as the runners of most languages write it. */
+/**
+ * Reads test reports in JUnit's XML, which the runners of most languages write. A *case* is one `<testcase>`. A
+ * *flake* is a failed attempt of a test that then passed.
+ */
 
 import { reasonOf } from './reason.ts';
 import { type Case, type Dialect, type Element, periodFrom, type Report, withOutput } from './report.ts';
 
-/** What has been found so far, to hold against the counts that a suite declares. */
+/** What has been read so far, for comparison with the counts that a suite declares. */
 interface Found {
   cases: number;
   /** Elements that tell of a failed attempt. */
@@ -28,7 +31,7 @@ export class JUnit implements Dialect {
   readonly #before: Found[] = [];
   #case: Case | undefined;
   #previous: Case | undefined;
-  /** Whether the test is yet to be done, and so may fail. */
+  /** Whether the test is marked as `todo`. Such a test may fail, and counts as skipped. */
   #isTodo = false;
   /** The text of the open failure. */
   #text = '';
@@ -91,7 +94,10 @@ export class JUnit implements Dialect {
     }
   }
 
-  /** A suite's own counts can tell of what its cases do not: failures, missing results, and reruns. */
+  /**
+   * Compares a suite's declared counts with its cases. A difference shows a failure outside the cases, missing
+   * results or reruns.
+   */
   #checkSuite({ attributes: { name = '', tests, failures, errors }, line }: Element): void {
     const [found, before = found] = [this.#found, this.#before.pop()];
     const failed = (Number(failures) || 0) + (Number(errors) || 0);

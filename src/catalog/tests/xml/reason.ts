@@ -17,7 +17,7 @@ const GO = /^(?:=== RUN |--- FAIL: |[\w.-]{1,100}\.go:\d)/;
 export function reasonOf(test: string, message: string, text: string): string {
   const lines = firstLinesOf(text);
   const stated = firstLinesOf(message).filter((line) => !BARE.test(line) && !SOURCE.test(line));
-  // Some runners put the place and the title of the test there.
+  // Some runners put the location and title of the test in `message`, which is then no reason.
   const title = /^\S{1,300}:\d{1,9}:\d{1,9} (.+)/.exec(stated[0] ?? '')?.[1];
   const reason = stated.length > 0 && !(title && test.endsWith(title)) ? stated : reasonIn(lines, text);
   const compared = lines.filter((line) => COMPARED.test(line) && !reason.some((part) => part.includes(line)));

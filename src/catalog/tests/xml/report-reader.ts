@@ -1,4 +1,7 @@
-/** Reads a test report in XML. Its root tells the dialect. */
+/**
+ * Reads a test report in XML as a stream. The first known element selects the *dialect*, which is the reader for
+ * JUnit, Robot Framework, NUnit or TRX.
+ */
 
 import { SaxesParser } from 'saxes';
 import { hasTests, type TestResults } from '../results.ts';
@@ -17,7 +20,10 @@ const DIALECTS = new Map<string, (report: Report) => Dialect>([
 ]);
 /** The elements with text that the code under test printed. */
 const OUTPUT = /^(?:msg|system-out|system-err|output|StdOut|StdErr)$/;
-/** The elements with the details of a failure that may not count. */
+/**
+ * The elements with the details of a failed attempt. If no test failed in the end, their lines count as the
+ * runner's own.
+ */
 const DETAILS = /^(?:failure|flakyFailure|flakyError|stackTrace)$/;
 
 export class XmlReportReader {
@@ -28,7 +34,7 @@ export class XmlReportReader {
   readonly #printedLines = new Set<number>();
   #dialect: Dialect | undefined;
   #root = '';
-  /** The innermost one that is open. */
+  /** The innermost open element. */
   #element: Element | undefined;
 
   constructor(timeOf: Report['timeOf']) {
@@ -68,7 +74,10 @@ export class XmlReportReader {
     this.#element = this.#element?.parent;
   }
 
-  /** Undefined for a document that only has elements of these names, such as a runner's settings. */
+  /**
+   * Undefined if the document is no test report. A runner's settings, for example, may use the same element names,
+   * but have another root and no tests.
+   */
   results(): TestResults | undefined {
     const { counts, failures, flakes, names, lacksResults } = this.#report;
     if (!this.#dialect || !(DIALECTS.has(this.#root) || hasTests({ counts }))) return undefined;

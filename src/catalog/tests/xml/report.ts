@@ -1,4 +1,7 @@
-/** What the readers of the XML dialects share. */
+/**
+ * The types and the collector of results that the readers of XML test reports share. A *dialect* is the reader for
+ * one format, such as JUnit. A *flake* is a test that failed and then passed.
+ */
 
 import type { Period } from '#common/interval';
 import { noCounts, OUTPUT_LINES, type TestFailure, type TestNames } from '../results.ts';

@@ -1,4 +1,4 @@
-/** The `output.xml` of Robot Framework. */
+/** Reads the `output.xml` of Robot Framework, in which a test is a sequence of steps called *keywords* (`<kw>`). */
 
 import { OUTPUT_LINES } from '../results.ts';
 import {
@@ -15,7 +15,7 @@ export class Robot implements Dialect {
   readonly runner = 'Robot Framework';
   readonly #report: Report;
   #case: Case | undefined;
-  /** What the current keyword has logged. Undefined once one of the test has failed. */
+  /** What the current keyword has logged. Undefined once a keyword of the test has failed. */
   #logged: string[] | undefined;
   /** The last error of a keyword outside the tests. */
   #error = '';

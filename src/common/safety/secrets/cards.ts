@@ -1,5 +1,9 @@
-// One number in ten passes the Luhn check, so digits alone cannot tell a card from an id, a time or an offset. A card
-// number is also grouped as on a card, or stands near a word about cards.
+/**
+ * Finds payment card numbers, so that they can be masked. One number in ten passes the Luhn check, so digits alone
+ * cannot tell a card from an id, a time or an offset. The number must also be grouped as on a card, or stand near a
+ * word about cards.
+ */
+
 import type { TextRange } from '../../text-range.ts';
 import { matchRanges } from './redaction.ts';
 

@@ -1,11 +1,14 @@
-// A collector wraps every line that a program prints, which hides the indentation that ties a secret to its name.
+/**
+ * Separates a log line from what a *collector*, such as Docker or syslog, put around it. The prefix hides the
+ * indentation that ties a secret to its name on an earlier line.
+ */
 
 /** A line as its program printed it. */
 export interface CollectedLine {
   /** The container or process, if the log has those of several. */
   writer: string;
   text: string;
-  /** The line of the log with another text. */
+  /** Rebuilds the log line, with the collector's parts, around another text. */
   withText: (text: string) => string;
 }
 

@@ -1,3 +1,8 @@
+/**
+ * Finds the secrets that commands and SQL statements take by position or after a short flag, as in `mysql -pSECRET`
+ * and `AUTH secret`. No name such as `password` marks them, so the syntax of each program is listed here.
+ */
+
 import type { TextRange } from '../../text-range.ts';
 import { looksChosen, looksGenerated } from './cued-values.ts';
 import { textAt } from './redaction.ts';

@@ -1,5 +1,8 @@
-// Words such as `key` and `session`, and `password` in a sentence, mostly precede something harmless. After such a cue
-// the form of the value decides.
+/**
+ * Finds secrets after a *cue*: a word such as `key` or `session`, or `password` in a sentence, which may introduce
+ * a secret but mostly precedes something harmless. The look of the value decides whether it is masked.
+ */
+
 import type { TextRange } from '../../text-range.ts';
 import { isCommonWord, isNumber, isPlaceholder, isStatus, readArgument, readValue } from './values.ts';
 
@@ -7,7 +10,11 @@ const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/i;
 /** A path, a URL, an address, a variable, a format, a call, another field, or the version after a request's path. */
 const REFERENCE = /^[/~.$%<[({-]|^HTTP\/\d|:\/\/|@[\w-]{1,63}\.|^[\w.-]{1,60}(?:=[^=]|\(|:\d{1,9}$)/;
 
-/** Digits, letters that are no word, or letters with digits or symbols, except the name of an algorithm. */
+/**
+ * Whether a value looks like a password that a person chose: 4 or more digits, letters with six consonants in a
+ * row, or 6 or more characters that mix letters with digits or symbols. Names of algorithms, such as `sha256`, do
+ * not count.
+ */
 export function looksChosen(value: string): boolean {
   if (/^\d{4,40}$/.test(value) || /^[a-z]{0,40}[b-df-hj-np-tv-xz]{6}[a-z]{0,40}$/.test(value)) return true;
   if (value.length < 6 || REFERENCE.test(value) || /^(?:scram|sha|md5|argon|pbkdf|base64)/i.test(value))
@@ -15,14 +22,17 @@ export function looksChosen(value: string): boolean {
   return /[a-z].{0,3}[a-z]/i.test(value) && /[\d!@#$%^&*+]/.test(value.replace(/!$/, ''));
 }
 
-/** Random characters of both cases. Names consist mostly of words, and ids and hashes have one case. */
+/**
+ * Whether a value looks like random characters of both cases: it has at least 12, and more than half remain without
+ * words, long numbers and separators. Names consist mostly of words, and ids and hashes have only one case.
+ */
 export function looksGenerated(value: string): boolean {
   if (value.length < 12 || REFERENCE.test(value) || UUID.test(value)) return false;
   const rest = value.replace(/[A-Z]?[a-z]{4,}|[A-Z]{6,}|\d{4,}|[_./:-]/g, '');
   return rest.length * 2 > value.length && /[a-z]/.test(rest) && /[A-Z]/.test(rest) && /[^a-z]/i.test(value);
 }
 
-/** Random characters of any case, so a hash too. */
+/** Like `looksGenerated`, but also accepts a run of 16 or more letters and digits in one case, such as a hash. */
 export function looksOpaque(value: string): boolean {
   const run = /[a-z\d]{16,}/i.exec(value)?.[0] ?? '';
   return looksGenerated(value) || (/\d\D{1,9}\d/.test(run) && !isNumber(value) && !REFERENCE.test(value));
@@ -32,7 +42,10 @@ export function looksOpaque(value: string): boolean {
 const AFTER_PASSWORD =
   /^(?:auth[a-z]{0,12}|log[io]n|grant|flow|hash(?:es)?|policy|rules?|reset|change|recovery|check|prompt|file|field|input|length|strength|manager|store|cache|callback|provider|encoder|support|mode|method|type|credentials?|expiry|fails?|failure|succeeds|works|took|sent|given|but|then|that|which|because|since|via|over|after|before|again|too|expiration|validation|verification|encryption|protection|rotation|complexity|security|management|successfully|(?:in)?correctly|provided|supplied|specified|stored|saved|changed|updated|refused|succeeded|returned|timed|protected|based|hashing|using)$/i;
 
-/** Any word but the listed ones. An ending proves nothing: `bigshed` and `butterfly` are passwords. */
+/**
+ * Whether a value is a word that the lists of ordinary words lack. Endings such as `-ed` and `-ly` prove nothing:
+ * `bigshed` and `butterfly` may be passwords.
+ */
 function isNoProse(value: string): boolean {
   const isListed =
     AFTER_PASSWORD.test(value) || isCommonWord(value) || isStatus(value) || isPlaceholder(value);
@@ -112,6 +125,7 @@ export function findCuedValues(text: string): TextRange[] {
 
 /** Whether a field's name is a cue and its value looks like a credential. */
 export function isCuedField(name: string, value: string): boolean {
+  // A value below 12 characters is too short for `looksGenerated` and `looksOpaque`.
   if (value.length < 12 || !CUE_HINT.test(name)) return false;
   return findCuedValues(`${name}=${value}`).some(({ start }) => start === name.length + 1);
 }

@@ -1,5 +1,8 @@
-// Database drivers print the parameters of a statement, and validators the value that they rejected, apart from the name
-// of the column or field.
+/**
+ * Finds the secrets that a program *echoes*, or repeats, apart from their name. Database drivers print a
+ * statement's parameters apart from its columns, and validators print a rejected value apart from its field.
+ */
+
 import type { TextRange } from '../../text-range.ts';
 import { textAt } from './redaction.ts';
 import { findRefusedValues } from './refused-rows.ts';
@@ -110,17 +113,20 @@ const REJECTED =
 const FIELD =
   /(?<=["'`])[\w.-]{1,80}(?=\\{0,7}["'`](?! ?:[ "'[{]?["'[{\d]))|(?<![\w.-])[\w.-]{1,80}(?=:? (?:must|should|is|String|Input|Value)\b|\n|\\n| \| )|(?<=\b(?:for|field|invalid|path)[ =]-{0,2})[\w.-]{1,80}/gi;
 const FIELD_AFTER = /^\\{0,7}["'\]] (?:for|at) (?:[a-z]{1,13} )?\\{0,7}["'`]?-{0,2}([\w.-]{1,80})/;
-/** The name of a field is at most so far from its value. */
+/** The greatest distance between the name of a field and its rejected value. */
 const MAX_GAP_CHARS = 300;
 
-/** Finds the rejected values of secret fields. A field is named since the last such value, or right after its own. */
+/**
+ * Finds the rejected values of secret fields. The field's name is taken from directly after the value, or else from
+ * the text since the previous rejected value.
+ */
 function findRejected(text: string, isSecret: NameTest): TextRange[] {
   const ranges: TextRange[] = [];
   let from = 0;
   REJECTED.lastIndex = 0;
   for (let match = REJECTED.exec(text); match !== null; match = REJECTED.exec(text)) {
     const at = REJECTED.lastIndex;
-    // Spring has any value in brackets.
+    // Spring prints every rejected value in brackets. 202 is the longest value with its two brackets.
     const inBrackets = /^\[([^[\]"']{1,200})\]/.exec(text.slice(at, at + 202))?.[1];
     const value =
       inBrackets === undefined || inBrackets === 'REDACTED'
@@ -143,14 +149,14 @@ export function findEchoedValues(text: string, isSecret: NameTest): TextRange[] 
   return [findParameters, findRejected, findRefusedValues].flatMap((find) => find(text, isSecret));
 }
 
-/** A statement's parameters, or a field's error, are at most so many lines below it. */
+/** How many lines below a statement or a field's name its values are looked for. */
 const MAX_LINES = 4;
 const NAME_LINE = /^[\w.]{1,80}$/;
 const ALL: Positions = { has: () => true };
 
 /** Follows a statement or the name of a field to the later line that has its values. */
 export class EchoLines {
-  /** Finds the secrets in that line. */
+  /** Finds the announced secrets in a later line. */
   #findValues: ((line: string) => TextRange[]) | undefined;
   #linesLeft = 0;
 

@@ -1,3 +1,5 @@
+/** Finds credentials in HTTP headers, URLs and database connection strings, so that they can be masked. */
+
 import type { TextRange } from '../../text-range.ts';
 import { looksGenerated, looksOpaque } from './cued-values.ts';
 import { matchRanges, textAt } from './redaction.ts';
@@ -50,7 +52,10 @@ const AUTHORITY = /[^\s/?#"'<>`\\]*/y;
 const REST_OF_URL = /(?:[^\s"'<>`\\:]|:(?!\/\/)){0,300}/y;
 const PORT = /^(?:\d{0,5}|port|\$?\{\w{1,40}\}|\$\w{1,40}|%[ds])(?:[/?#,;.:)\]}…]|$)/i;
 const HOST_AND_PORT = /^@[\w.-]{1,253}:\d/;
-/** A user without a password is a token if it is this long and has a digit; actor systems have long names too. */
+/**
+ * A URL's user name without a password counts as a token if it is this long and has a digit. The digit is required
+ * because actor systems put long names there too.
+ */
 const MIN_TOKEN_CHARS = 20;
 
 /** `user:password@tcp(`, the data source name of Go's MySQL driver. */

@@ -1,5 +1,8 @@
-// Every value of a Kubernetes Secret is secret, whatever its name. kubectl prints `data` before `kind`, so in a stream
-// of lines or a truncated text the kind may be unknown. Values in base64 are then masked.
+/**
+ * Finds the values of Kubernetes Secrets, all of which are masked, whatever their names. kubectl prints `data`
+ * before `kind`, so in a stream of lines or a truncated text the kind may be unknown. Values in base64 are then
+ * masked.
+ */
 
 import { decodeBase64Text, isBase64 } from '../../base64.ts';
 import type { TextRange } from '../../text-range.ts';

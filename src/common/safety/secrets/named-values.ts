@@ -1,3 +1,9 @@
+/**
+ * Finds secrets by the name before them, as in `password=x`, `<password>x</password>` and `--password x`, so that
+ * they can be masked. Names such as `token` and `pass` have harmless meanings too, so each name gets a
+ * `SecretKind`, which says what values count.
+ */
+
 import type { TextRange } from '../../text-range.ts';
 import { isCardField } from './cards.ts';
 import { isCuedField } from './cued-values.ts';
@@ -111,6 +117,8 @@ function isSecretValue(kind: SecretKind, name: string, value: string): boolean {
   if (isPlaceholder(value) || isStatus(value)) return false;
   if (kind === 'auth') return isCredentialPair(value);
   if (kind === 'digits') return /^(?=.{0,11}\d)[A-Z\d]{4,12}$/.test(value);
+  // A number is taken for a count if it has under three digits, or under four after `pass`, and always after
+  // `token`.
   if (isNumber(value)) return kind !== 'token' && value.length >= (kind === 'pass' ? 4 : 3);
   // This is also the name of a file, and of the option that gives its path.
   if (/tls\.key$/i.test(name)) return /^[A-Za-z\d+][A-Za-z\d+/=]{15,}$/.test(value);
@@ -119,7 +127,10 @@ function isSecretValue(kind: SecretKind, name: string, value: string): boolean {
   return kind !== 'pass' || !/^\d{1,9}(?:[/.]\d{1,9})?(?:%|m?s|[.:])?$/.test(value);
 }
 
-/** `user:password`, in base64 or plain. An address (`auth:8080`) or an image (`auth:v1.2`) is none. */
+/**
+ * Whether a value is `user:password`, in base64 or plain. An address (`auth:8080`) or an image (`auth:v1.2`) is
+ * not.
+ */
 function isCredentialPair(value: string): boolean {
   const password = /^[\w.-]{1,64}:(?!\/|v?\d{1,5}\b)([^\s:]{6,200})$/.exec(value)?.[1];
   if (password !== undefined) return looksSecret(password);

@@ -1,4 +1,7 @@
-// Secrets whose name is itself a value: the item before them in a list, or another member of their object.
+/**
+ * Finds secrets whose name is itself a value: the previous item of a list, as in `["password", "x"]`, or the other
+ * member of a *pair*, as in `{"name": "DB_PASSWORD", "value": "x"}`.
+ */
 
 import { decodeBase64Text } from '../../base64.ts';
 import type { TextRange } from '../../text-range.ts';
@@ -26,7 +29,10 @@ export function isSecretNeighbor(name: string, item: string): boolean {
   return looksSecret(item) || !(isSecretName(item) || /^(?:pass|token|secret|credentials?)$/i.test(name));
 }
 
-/** The name of a pair as it is judged: decoded, as etcd's keys must be, and `secret` anywhere below such a folder. */
+/**
+ * The name by which a pair is judged. Base64 is decoded, as in etcd's keys, and any path below a folder such as
+ * `secrets/` becomes `secret`.
+ */
 export function pairName(written: string): string {
   const name = (isSecretName(written) ? undefined : decodeBase64Text(written)) ?? written;
   return /(?:^|\/)(?:secret|password|credential)s?\//i.test(name) ? 'secret' : name;
@@ -60,7 +66,8 @@ export function findListedSecrets(text: string): TextRange[] {
   for (const list of text.matchAll(BARE_LIST)) {
     let name = '';
     for (const { 0: item, index } of list[0].matchAll(/[^\s,[\]-][^\s,[\]]*/g)) {
-      // Without quotes this may be a sentence, in which `secret` and `token` precede the name of one.
+      // Without quotes this may be a sentence, in which `secret` and `token` precede a secret's name and not its
+      // value.
       if (
         looksSecret(item) &&
         !/=[^=]/.test(item) &&
@@ -114,7 +121,7 @@ export function findPairedSecrets(text: string): TextRange[] {
   const open: { names: Map<string, string>; values: WrittenValue[]; wraps?: WrittenValue[] | undefined }[] = [
     { names: new Map(), values: [] },
   ];
-  /** The end of the last value without quotes, in which no other begins. */
+  /** The end of the last unquoted value. No other value begins before it. */
   let readUntil = 0;
   const close = (): void => {
     const { names = [], values = [] } = open.pop() ?? {};

@@ -1,4 +1,8 @@
-// A list or an object under a secret's name holds secrets, and also members that describe them.
+/**
+ * Finds the secrets in a *holder*: a list or an object under a secret's name, such as `credentials: {...}`. A
+ * holder also has members that only describe its secrets, such as `user` or `expires_at`, and those stay visible.
+ */
+
 import type { TextRange } from '../../text-range.ts';
 import { looksChosen, looksGenerated, looksOpaque } from './cued-values.ts';
 import { textAt } from './redaction.ts';
@@ -18,7 +22,7 @@ const HOLDER = new RegExp(
 const TYPE = /(?<![\w$])[A-Z]\w{2,60}(?:(?=[[{(])| (?=\{))(?!\[REDAC|\[[A-Z]{0,8}…)/g;
 /** The members that hold what the type names. */
 const CONTENT = /^(?:value|key|raw|text|plain(?:text)?)$/i;
-/** The same as a flat name: `secrets.stripe=`, `api_keys[0]=`. */
+/** A member of a holder, written as one flat name: `secrets.stripe=`, `api_keys[0]=`. */
 const PATH = new RegExp(
   String.raw`(?:${HOLDER_WORDS})(?:\.[\w-]{1,60}|\[[\w-]{1,60}\]){1,4}(?=(=|\\{0,7}["']: ?))`,
   'gi',
@@ -72,7 +76,10 @@ export function isNestedField(name: string, value: string): boolean {
   return (isCollection || looksOpaque(value)) && isNestedSecret(holder, member, value);
 }
 
-/** Finds the secrets in objects whose type names one. Such objects and calls hold much else, so more must speak for it. */
+/**
+ * Finds the secrets in objects whose type names a secret, such as `ApiKey(...)`. Such objects and calls hold much
+ * else, so a value must also look random or be in a member such as `value`.
+ */
 function findInTypes(text: string): TextRange[] {
   const ranges: TextRange[] = [];
   TYPE.lastIndex = 0;

@@ -1,4 +1,7 @@
-// A short number has no form of its own that marks it as a secret, so something else in its line must.
+/**
+ * A quick test of whether the numbers in a log line may need masking as secrets. A short number does not look
+ * secret by itself, so it is masked only if the line has a *cue*, such as the word `pin`.
+ */
 
 const CUE = new RegExp(
   [
@@ -19,7 +22,10 @@ const CUE = new RegExp(
 /** A longer number may be a card number or part of a token. */
 const MAX_SHORT_CHARS = 8;
 
-/** False if masking leaves these numbers of a line, and any other short ones in their places. Far faster than masking. */
+/**
+ * False if masking would leave these numbers of the line unchanged, and also any other short numbers in their
+ * places. Far faster than masking.
+ */
 export function mayMaskNumbers(line: string, numbers: readonly string[]): boolean {
   return numbers.some(({ length }) => length > MAX_SHORT_CHARS) || CUE.test(line);
 }

@@ -1,9 +1,14 @@
+/** Helpers for the code that finds secrets as ranges of a text, and the *mask* that replaces those ranges. */
+
 import type { TextRange } from '../../text-range.ts';
 
 /** The replacement for a secret. */
 export const REDACTED = '[REDACTED]';
 
-/** The ranges of the matches of a global expression that pass a test. A match with groups counts from its last group on. */
+/**
+ * The ranges of the matches of a global expression that pass a test. If the expression has groups, the range is
+ * that of the last group, which must end the match.
+ */
 export function matchRanges(
   text: string,
   pattern: RegExp,
@@ -19,7 +24,10 @@ export function matchRanges(
   return ranges;
 }
 
-/** The ranges that `find` returns for the lines of a text, in order. Without line breaks, escaped ones count. */
+/**
+ * The ranges that `find` returns for the lines of a text, in order. A text without line breaks is split at escaped
+ * line breaks, as in JSON.
+ */
 export function findInLines(text: string, find: (line: string) => TextRange | undefined): TextRange[] {
   const ranges: TextRange[] = [];
   const separator = ['\n', '\\\\r\\\\n', '\\r\\n', '\\\\n'].find((form) => text.includes(form)) ?? '\\n';

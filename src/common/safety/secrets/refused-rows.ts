@@ -2,7 +2,7 @@
 import type { TextRange } from '../../text-range.ts';
 import { isPlaceholder } from './values.ts';
 
-/** Each has the groups `name` and `value`. */
+/** The databases' error messages. Each expression has the groups `name` (the column or index) and `value`. */
 const REFUSALS: readonly RegExp[] = [
   // MySQL and MariaDB
   /(?:Duplicate entry|value:) \\{0,7}'(?=(?<value>[^\n]{1,500}?)\\{0,7}' for (?:key|column) \\{0,7}['`](?<name>[\w.`$-]{1,200}))/dgi,
@@ -13,7 +13,7 @@ const REFUSALS: readonly RegExp[] = [
 /** PostgreSQL repeats the whole row, without the names of its columns. Those are in the statement that follows. */
 const FAILING_ROW = /Failing row contains \((?=(?<row>[^\n]{1,2000}?)\)\.(?<rest>.{0,2000}))/ds;
 const HINT = /' for [kc]|key value is|Truncated value|Failing row/;
-/** What the name of an index has after that of its last column. */
+/** The suffix that follows the last column in the name of an index, such as `_key` in `users_token_key`. */
 const INDEX_SUFFIX = /_(?:[\da-f]{8}_)?(?:unique|uniq|uq|uk|key|idx|u?index|\d{1,3})$/i;
 
 /** Finds the values of secret columns in the errors of constraints. */

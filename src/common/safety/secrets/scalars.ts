@@ -1,10 +1,14 @@
-/** Reads a list or an object in whatever notation a program printed it. */
+/**
+ * Reads the *scalars* (strings, numbers and words) of a list or an object, in whatever notation a program printed
+ * it, so that each can be checked for being a secret.
+ */
+
 import { REDACTED, textAt } from './redaction.ts';
 import { readValue, type WrittenValue } from './values.ts';
 
 /** A string, a number or a word in a list or an object. */
 export interface Scalar extends WrittenValue {
-  /** The names above it, outermost first. */
+  /** The names of the members that contain the scalar, outermost first. */
   path: string[];
   /** Its position in its own list. */
   index: number;

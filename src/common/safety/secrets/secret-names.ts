@@ -1,5 +1,10 @@
-// Answers are masked line by line. If a secret's name is on another line than its value, or is removed by
-// parsing, only the parser still sees both.
+/**
+ * Defines which names of fields mean a secret, and *masks* (replaces with `[REDACTED]`) the secrets that span log
+ * lines. Answers are masked line by line, so a secret whose name is on another line, or is removed by parsing, must
+ * be masked while the log is read. A *pair* is `name: DB_PASSWORD` with `value: x`. A *writer* is the container or
+ * process that printed a line. Each `...Lines` class follows one notation, and `isOpen` while a later line may be a
+ * secret.
+ */
 
 import { LRUCache } from 'lru-cache';
 import type { TextRange } from '../../text-range.ts';
@@ -83,7 +88,7 @@ class BlockLines {
   }
 }
 
-/** Follows private keys and the pairs of XML, in which a line makes the next one a secret. */
+/** Follows private keys and XML pairs, in which one line announces that the next line is a secret. */
 class AnnouncedLines {
   /** Matches the next line if it is a secret. Its first group is kept. */
   #secret: RegExp | undefined;
@@ -144,7 +149,7 @@ function maskPairValue(name: string | undefined, text: string): string {
 
 /** Masks the secrets that span the lines of a log, in which those of several containers may alternate. */
 export class SecretPairs {
-  /** Only those of the containers whose next line may be a secret. */
+  /** The state of each writer whose next line may be a secret. All other writers share `#idle`. */
   readonly #writers = new LRUCache<string, WriterLines>({ maxSize: MAX_WRITERS, sizeCalculation: () => 1 });
   #idle = new WriterLines();
 
@@ -180,9 +185,9 @@ function isSecretCell(column: string, value: string): boolean {
 }
 
 /**
- * Masks the values of name/value pairs that are printed over several lines, as Kubernetes and OTLP have them, of
- * neighbors in such a list, of block scalars, of lists and objects, of private keys, of Kubernetes Secrets, in the rows of
- * an `INSERT`, and those that a driver or a validator repeats.
+ * Masks the secrets in the lines of one writer: in pairs that span lines, as Kubernetes and OTLP print them, after
+ * a secret's name in a list, in YAML block scalars, in nested lists and objects, in private keys, in Kubernetes
+ * Secrets, in the rows of an `INSERT`, and where a database driver or a validator repeats a value.
  */
 class WriterLines {
   readonly #statement = new StatementLines();

@@ -1,3 +1,8 @@
+/**
+ * Runs the rules of the secretlint library, which know the token formats of many vendors, synchronously on a piece
+ * of text.
+ */
+
 import { createRequire } from 'node:module';
 import type { TextRange } from '../../text-range.ts';
 
@@ -18,7 +23,7 @@ interface ScannedText {
   content: string;
 }
 
-/** It inspects whole key files, by their extension. */
+/** This rule is skipped, because it inspects whole key files, which it recognizes by their extension. */
 const FILE_RULE = '@secretlint/secretlint-rule-gcp';
 
 let scan: ((content: string) => TextRange[]) | undefined;

@@ -1,3 +1,5 @@
+/** Finds the secrets in SQL rows, where only a value's position ties it to a column such as `password`. */
+
 import type { TextRange } from '../../text-range.ts';
 import { textAt } from './redaction.ts';
 import { readValue } from './values.ts';
@@ -44,7 +46,7 @@ const MAX_STATEMENT_CHARS = 4000;
 
 /** Follows an `INSERT` that spans lines. */
 export class StatementLines {
-  /** The statement so far, without its finished rows; empty outside one. */
+  /** The statement so far, without its finished rows. Empty outside a statement. */
   #head = '';
 
   get isOpen(): boolean {

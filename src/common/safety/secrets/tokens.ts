@@ -1,3 +1,8 @@
+/**
+ * Finds API tokens and private keys by their format alone, so that they are masked even without a name before them.
+ * The secretlint library knows most formats, and this file adds the others.
+ */
+
 import type { TextRange } from '../../text-range.ts';
 import { matchRanges } from './redaction.ts';
 import { scanWithSecretlint } from './secretlint-rules.ts';
@@ -57,6 +62,8 @@ function looksRandom(run: string): boolean {
     else if (code >= 65 && code <= 90) capitals++;
     else if (code >= 48 && code <= 57) digits++;
   }
+  // Random text has about 40% capitals. A quarter is required, or an eighth if there are digits, and 32 are always
+  // enough.
   if (lowercase > 0 && capitals >= Math.min(32, run.length / (digits > 0 ? 8 : 4))) return true;
   return digits > 0 && run.length > 32 && /[g-z]_?[\da-f]{32}/.test(run);
 }

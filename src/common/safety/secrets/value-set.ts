@@ -1,10 +1,19 @@
+/**
+ * Searches a text for the known values of secrets. A *form* is one way to write a value, such as with its white
+ * space folded. A rolling hash of eight characters rules out most positions, and a binary search of the sorted
+ * forms checks the rest.
+ */
+
 import { partitionPoint } from '../../binary-search.ts';
 import { detach } from '../../shorten.ts';
 import type { TextRange } from '../../text-range.ts';
 
 /** A shorter value would turn up by chance. */
 export const MIN_VALUE_CHARS = 8;
-/** A text that agrees with a value this far counts as that value. So no part of a text is compared more often. */
+/**
+ * A text that shares this many leading characters with a value counts as that value. This bounds how often any part
+ * of a text is compared.
+ */
 const ENOUGH_CHARS = 96;
 const FILTER_BITS = 20;
 
@@ -122,7 +131,10 @@ export class ValueSet {
     return ranges;
   }
 
-  /** How many characters of a value begin at an index. The forms that share most with a text are its neighbors in the order. */
+  /**
+   * The length of the match with a form at `start`, or 0. The forms that share the longest prefix with the text are
+   * its two neighbors in sort order.
+   */
   #lengthAt(text: string, start: number): number {
     for (let length = this.#longest; length >= MIN_VALUE_CHARS;) {
       const at = this.#countUpTo(text.slice(start, start + length));

@@ -1,3 +1,8 @@
+/**
+ * Reads the value after a key or a flag in log text, and tells possible secrets from placeholders, statuses and
+ * prose. The finders of secrets in this folder share these functions.
+ */
+
 import type { TextRange } from '../../text-range.ts';
 import { textAt } from './redaction.ts';
 
