@@ -1,4 +1,7 @@
-/** The answers of the memory tools. */
+/**
+ * The schemas of the memory tools' answers. A *memory* is a stored note from an investigation, and a *module* is a
+ * source path that memories can be linked to.
+ */
 
 import { z } from 'zod';
 import {

@@ -1,3 +1,8 @@
+/**
+ * Fits the answers of `memory_search` and `memory_get` into their size limits, and says what was left out. A *memory*
+ * is a stored note from an investigation, and a *module* is a source path that memories can be linked to.
+ */
+
 import type { Omission } from '#common/omission';
 import { counted, plural } from '#common/plural';
 import { jsonBytes } from '#common/safety/safe-output';
@@ -73,6 +78,7 @@ export interface GetOptions {
   maxBytes: number;
 }
 
+/** The most history entries that are shown when the caller asks for the history. */
 const FULL_HISTORY = 20;
 /** Headroom below the size limit. */
 const MARGIN_BYTES = 200;

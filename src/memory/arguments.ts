@@ -1,3 +1,8 @@
+/**
+ * The arguments of the memory tools, which store and find notes from investigations. `.register(flag, …)` adds what the
+ * command line needs to offer an argument as a flag.
+ */
+
 import { z } from 'zod';
 import { anyOfParam, maxBytesParam, OBJECT } from '#common/arguments';
 import { flag } from '#common/flags';

@@ -1,3 +1,8 @@
+/**
+ * Exports *memories* (stored notes from investigations) with their history as JSON lines, and imports such a backup. A
+ * *shared* memory also has a file in a repository. That file decides its fields, so an import does not overwrite them.
+ */
+
 import { existsSync } from 'node:fs';
 import { counted, countedOf } from '#common/plural';
 import { UserError } from '#common/user-error';
@@ -204,7 +209,7 @@ function storeOne(
   const newEntries = mergeHistory(store.db, record.id, history);
   // The fields of a shared memory are those of its file.
   if (sharingOf(store.db, record.id) === 'shared' || (known && known.updated_ms >= record.updated_ms)) {
-    // A history has only former values, so text that was written elsewhere would otherwise be lost.
+    // The history holds only former values, so add the imported content to it, or that text would be lost.
     if (newEntries > 0 && known && known.content !== record.content)
       addHistory(store.db, record.id, nowMs, 'updated', { was: { content: record.content } });
     return newEntries > 0 ? 'updated' : 'unchanged';

@@ -1,4 +1,8 @@
-/** Which of a recalled memory's stored lines the logs have, and whether they share more than an effect with it. */
+/**
+ * Checks a recalled *memory* (a stored note on an earlier incident) against the current logs: which of its stored lines
+ * they have, and whether they share only an *effect*, such as a timeout, and not the cause. The stored lines are the
+ * *evidence* that the author cited, and the *fingerprint*: the log templates that marked the incident in its analysis.
+ */
 
 import { extname } from 'node:path';
 import type { RecalledMemory } from '#common/answer-fields';
@@ -23,9 +27,9 @@ export type Comparison = Pick<RecalledMemory, 'present' | 'absent' | 'more_prese
 
 interface ComparedLine extends StoredLine {
   isEvidence: boolean;
-  /** Whether the linked analysis had it among its errors. */
+  /** Whether the line was among the errors of the memory's linked analysis. */
   wasError: boolean;
-  /** Whether it may be from a file that is not searched. */
+  /** Whether the line may come from a file of spans or metrics, which is not searched. */
   mayBeElsewhere: boolean;
 }
 
@@ -34,7 +38,9 @@ const MAX_FINGERPRINT_LINES = 8;
 const MAX_LISTED = 3;
 const MAX_LINE_CHARS = 140;
 
-/** A line that could not be looked for in all of the input is in neither list, unless it was found. */
+/**
+ * Compares each memory with the logs. A line that was not found is listed as absent only if the search was complete.
+ */
 export async function compareLines(
   memories: readonly MemoryRecord[],
   logs: SearchedLogs,
@@ -90,9 +96,10 @@ function isSameLine(a: StoredLine, b: StoredLine): boolean {
 }
 
 /**
- * The logs share only an effect if they have none of the evidence. If they lack a part of it, they do if they have only
- * lines that nearly any fault leads to, or only complaints without the ordinary line that the investigation found behind
- * those. A memory without evidence is judged by the lines of its fingerprint.
+ * Whether the logs share only an effect with a memory, given that they have some of its lines and lack others. With
+ * none of the evidence present, they do, and with all of it, they do not. Otherwise, and for a memory without evidence,
+ * they do if each present line is either one that nearly any fault leads to, or a complaint while the cited cause (a
+ * line that is not an error) is missing.
  */
 function isEffectOnly(
   present: readonly (ComparedLine & { roles: LineRole[] })[],

@@ -1,3 +1,9 @@
+/**
+ * Gives access to the SQLite database of *memories*, the stored notes from investigations. Each use first refreshes the
+ * *shared* memories from the repository's files. A locked database is retried, a damaged one is repaired once, and
+ * other failures become errors that say what to do.
+ */
+
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -96,6 +102,7 @@ async function run<T>(
       if (failure === undefined) throw error;
       if (failure === 'busy' && busy < BUSY_TRIES) {
         busy += 1;
+        // A random pause keeps competing processes from retrying in step.
         await sleep(50 * Math.random());
       } else if (failure === 'damaged' && !repaired && whyReadOnly(location.path) === undefined) {
         repaired = true;

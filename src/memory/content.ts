@@ -1,3 +1,8 @@
+/**
+ * Handles the content of a *memory*, a stored note from an investigation: masks secrets before it is stored, infers
+ * fields from JSON content, builds the text for the search index, and extracts the cause and the fix.
+ */
+
 import { isObject, membersOf, parseJson } from '#common/json';
 import { cleanText } from '#common/safety/clean-text';
 import { maskFields, maskSecrets } from '#common/safety/mask-secrets';

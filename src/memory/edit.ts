@@ -1,4 +1,8 @@
-/** Applies a caller's fields to a memory, cleaned and masked. Invalid ones throw a `UserError`. */
+/**
+ * Applies a caller's fields to a *memory* (a stored note from an investigation), cleaned and masked. Invalid fields
+ * throw a `UserError`. From a linked analysis, a memory can also take a *fingerprint* (the log templates that marked
+ * the incident) and a *baseline* (what is normal for the system).
+ */
 
 import { randomBytes } from 'node:crypto';
 import { iso } from '#common/iso';
@@ -45,7 +49,7 @@ export function draftMemory({ content: given, ...fields }: Edit, nowMs: number):
     is_json: content.isJson,
     importance: 0.5,
     status: 'hypothesis',
-    // With a start, the outcome is applied as a change, which ends the incident now.
+    // With a start time, `editMemory` sets the outcome, so that a resolved incident also gets its end time.
     outcome: fields.started_at === undefined ? outcome : undefined,
     project: undefined,
     system: undefined,
@@ -126,7 +130,10 @@ function learn(memory: NewRecord, { fingerprint, baseline }: Learned = {}): void
     memory.fingerprint = fingerprintSchema.parse(safeStrings(fingerprint));
 }
 
-/** Unless an expiry is given, a memory that becomes a working one expires, and one that gets another type does not. */
+/**
+ * Unless an expiry is given, changing the type to `working` sets the default expiry, and any other change of type
+ * removes the expiry.
+ */
 function editExpiry(memory: NewRecord, before: NewRecord, edit: Edit, nowMs: number): void {
   if (edit.expires_at !== undefined && edit.ttl_hours !== undefined)
     throw new UserError('give either "expires_at" or "ttl_hours"; only one of the two is allowed');

@@ -1,3 +1,8 @@
+/**
+ * Validates, masks and limits the fields of a *memory*, a stored note from an investigation. The limits keep a memory
+ * small enough to fit in an answer. A *fault* is an injected disturbance that reproduces the bug.
+ */
+
 import { findPattern } from '#catalog/patterns/catalog';
 import { loadCatalog } from '#catalog/patterns/load-catalog';
 import { cleanText } from '#common/safety/clean-text';
@@ -52,7 +57,10 @@ export function readPhrases(given: readonly string[]): string[] {
   );
 }
 
-/** Harmless log messages. Throws a `UserError` for one that would fit almost any line. */
+/**
+ * Reads the log messages that are marked as harmless. Throws a `UserError` for one that would match almost any line. A
+ * message needs two fixed words, a word of 12 letters, or 4 letters of a script such as Chinese.
+ */
 export function readExpected(given: readonly string[]): string[] {
   const lines = given.map((line) => safeLine(line).slice(0, MAX_PHRASE_CHARS).replace(/…$/, ''));
   const vague = lines.find((line) => constantWords(line).length < 2 && !/\p{Lo}{4}|\p{L}{12}/u.test(line));
@@ -70,7 +78,7 @@ export function readFaults(given: readonly Fault[]): Fault[] {
   return given.map((fault) => readFaultTexts(fault));
 }
 
-/** The same for a fault and for its `until`. */
+/** Masks the texts of a fault, and of nested objects such as its `until`. */
 function readFaultTexts<Mapping extends object>(mapping: Mapping): Mapping {
   const read = (key: string, value: unknown): unknown => {
     if (typeof value === 'object' && value !== null) return readFaultTexts(value);

@@ -1,3 +1,8 @@
+/**
+ * Loads what `memory_get` shows: *memories* (stored notes from investigations) by id, or all that is known about a
+ * *module*, a source path that memories are linked to.
+ */
+
 import { findPattern } from '#catalog/patterns/catalog';
 import { loadCatalog } from '#catalog/patterns/load-catalog';
 import { isObject } from '#common/json';

@@ -1,3 +1,8 @@
+/**
+ * The checks of the memory database for `dsdebug doctor`. A file that was *set aside* is a damaged database that was
+ * renamed, so that a new one could take its place.
+ */
+
 import { existsSync, statSync } from 'node:fs';
 import { counted } from '#common/plural';
 import { inProject } from '#common/project-folders';
@@ -58,6 +63,7 @@ async function describe(path: string): Promise<MemoryCheck> {
   const parts = [`memory: ${path}`, counted(found?.value.count ?? 0, 'memory'), 'integrity check passed'];
   if (found !== undefined) parts.push(`journal mode ${found.value.journalMode}`);
   if (found?.value.readOnly !== undefined) parts.push(`read-only: ${found.value.readOnly}`);
+  // The mask selects the permissions of the group and of others.
   const isOpen = process.platform !== 'win32' && (statSync(path).mode & 0o077) !== 0;
   if (isOpen) parts.push(`other users can access it, run: chmod 600 '${path}'`);
   return {

@@ -1,4 +1,12 @@
-/** The memories that an analysis or a pattern match brings up, and what they say is normal. */
+/**
+ * *Recall*: finds the stored notes (*memories*) of earlier incidents that resemble the current one, and what memories
+ * say is normal. A memory can match in four ways, each with a score from 0 to 1: by its fingerprint, by an error that
+ * it quotes, by the log lines that it cites as *evidence*, or by the words of the symptom.
+ *
+ * A *fingerprint* lists the *changes* of an incident: log templates, each with a weight that is higher for errors. Its
+ * *place* is the first suspect's component and operation. An *effect* is a line that nearly any fault causes, such as a
+ * timeout.
+ */
 
 import type { RecalledMemory } from '#common/answer-fields';
 import { firstOfEach } from '#common/collections';
@@ -49,22 +57,36 @@ const MAX_RECALLED = 3;
 const CANDIDATES = 20;
 const MAX_NORMALS = 200;
 const MAX_WITH_EVIDENCE = 10_000;
-/** Two incidents are the same if they share most of their changes by weight, and at least as much as one warning. */
+/** Two incidents count as the same from this score on, which is mainly the weighted share of their common changes. */
 const MIN_OVERLAP = 0.6;
+/**
+ * The least `commonWeight` of a match, so that a few ordinary lines are not enough. One shared line of weight 2 reaches
+ * it.
+ */
 const MIN_COMMON_WEIGHT = 4;
 /** The weights of one line in two runs may differ by this factor. */
 const WEIGHT_TOLERANCE = 2;
-/** Different faults of one system have many of the same effects, so it counts if the analyses disagree on the cause. */
+/**
+ * Factors for the score if the two analyses name different causes, or only one names a cause. Different faults of one
+ * system have many of the same effects.
+ */
 const AGREEMENT = { otherCause: 0.6, oneCause: 0.8 };
-/** Two failures of one check differ in a word or two, so a line that is only alike counts for this much of the score. */
+/**
+ * The weight of a line that is only similar, as a share of that of an equal line. Two different failures of one check
+ * may differ in only a word or two.
+ */
 const REWORDED = 0.7;
 const MAX_REWORDED_SCORE = 0.95;
 const MAX_FORMER_CHARS = 120;
 const MIN_SCORE = 0.3;
-/** A quoted error says less than a fingerprint, and words less than an error. A pattern only fills a list. */
+/**
+ * The score of each kind of match other than a fingerprint. Full evidence says most, then the same place, a quoted
+ * error, and the symptom's words. A link to a pattern gets the lowest score that is still shown.
+ */
 const SCORE = { evidence: 0.8, place: 0.65, quote: 0.6, words: 0.55, someEvidence: 0.5, pattern: MIN_SCORE };
-/** A memory that shares only an effect and lacks evidence ranks below one whose evidence is there. */
+/** The factor for a memory that shares only an effect and lacks evidence, so that it ranks below one with evidence. */
 const EFFECT_ONLY = 0.4;
+/** The factors for a memory of another system, and for one whose explanation was refuted. */
 const OTHER_SYSTEM = 0.7;
 const REFUTED = 0.7;
 
@@ -133,7 +155,7 @@ function withComparison(
   return { ...row, score, effect_only: true, ...lines };
 }
 
-/** A memory of what is normal records no incident. */
+/** Whether a memory records an incident, and not just what is normal. */
 function isOfIncident({ baseline, expected, outcome }: MemoryRecord): boolean {
   return baseline === undefined && (expected.length === 0 || outcome !== undefined);
 }
@@ -150,7 +172,7 @@ function byFingerprint(
     const { incident: stored = [], cause, place: former } = memory.fingerprint ?? {};
     const isPlaced = isKnownByPlace && place !== undefined && former !== undefined;
     const isMoved = isPlaced && isElsewhere(place, former);
-    // Measures read alike everywhere, but what was logged does not.
+    // Changes of measures look alike in every component, so an incident in another place must share logged lines.
     const logged = stored.filter(({ change }) => change === 'logged');
     if ((isMoved && commonWeight(logged, current) < MIN_COMMON_WEIGHT) || !isOfIncident(memory)) return [];
     const remembered = weightIn(stored);
@@ -226,7 +248,10 @@ function weightIn(lines: readonly IncidentLine[]): (line: IncidentLine) => numbe
   };
 }
 
-/** Weights are multiplied, so that an error outweighs the ordinary lines around it, and a stray line is no burst. */
+/**
+ * The weight that `lines` share with another incident. Weights are multiplied, so that an error outweighs the ordinary
+ * lines around it. The other side's weight caps each term, so that a stray line does not match a burst.
+ */
 function commonWeight(lines: readonly IncidentLine[], theirs: (line: IncidentLine) => number): number {
   return sumBy(lines, (line) => line.weight * Math.min(line.weight, WEIGHT_TOLERANCE * theirs(line)));
 }
@@ -239,7 +264,10 @@ function commonShare(lines: readonly IncidentLine[], theirs: (line: IncidentLine
 const MIN_QUOTED_WORDS = 4;
 /** A quote of this many words is enough, however long the error is. */
 const LONG_QUOTE_WORDS = 8;
-/** Evidence was chosen as such, so it needs fewer words than a quote in other text: three, or as many letters as "deadlock detected". */
+/**
+ * The least that matching evidence must have: three words, or as many letters as "deadlock detected". That is less than
+ * a quote needs, because the author chose these lines as evidence.
+ */
 const MIN_EVIDENCE = { words: 3, letters: 16 };
 const PROBE_WORDS = 3;
 const MAX_QUOTE_CHARS = 80;
@@ -254,7 +282,10 @@ function findQuoting({ db }: Store, phrases: readonly string[][], nowMs: number)
   return findBySeq(db, seqs);
 }
 
-/** A memory fits if one of its evidence lines is among the notable records. Typical effects must be most of its evidence. */
+/**
+ * Finds the memories with an evidence line among the notable records of the analysis. Lines that are typical effects
+ * count only if over half of the memory's evidence was found.
+ */
 function byEvidence({ db }: Store, records: Recognition['lines'], nowMs: number): RecallHit[] {
   if (records.length === 0) return [];
   const known = new Set(records.flatMap(({ text }) => constantWords(text)));
@@ -306,7 +337,7 @@ function byQuote(store: Store, errors: readonly string[], nowMs: number): Recall
   });
 }
 
-/** A run of at least half of an error's words that a text has too. */
+/** A run of an error's words that a text also has. The run has half of the words, but at least 4 and at most 8. */
 function quotedPart(words: readonly string[], text: string): string | undefined {
   const length = Math.min(LONG_QUOTE_WORDS, Math.max(MIN_QUOTED_WORDS, Math.ceil(words.length / 2)));
   for (let at = 0; at + length <= words.length; at++) {
@@ -333,7 +364,7 @@ function toRow({ memory, score, why }: RecallHit, isSame: boolean | undefined): 
   // 1 without feedback. It approaches 0.5 for a memory that always misleads, and 1.5 for one that always helps.
   const trust = 0.5 + (helped + 1) / (helped + misled + 2);
   const factor = trust * (isSame === false ? OTHER_SYSTEM : 1) * (status === 'refuted' ? REFUTED : 1);
-  // Above 1 the factor closes part of the distance to certainty, so that it also orders equal matches.
+  // A factor above 1 moves the score toward 1 without exceeding it, so that feedback can still order equal matches.
   const weighted = factor <= 1 ? score * factor : score + (1 - score) * (factor - 1);
   return {
     id,

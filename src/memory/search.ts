@@ -1,3 +1,9 @@
+/**
+ * `memory_search`: finds *memories* (stored notes from investigations) by words and filters. SQLite's full-text index
+ * gives the candidates, and `rank` reorders them. A *phrasing* is the query or one of its alternatives, and a *weak*
+ * hit matches little of every phrasing.
+ */
+
 import { maxBy } from '#common/collections';
 import { sumBy } from '#common/counting';
 import { truncateText } from '#common/shorten';
@@ -43,7 +49,7 @@ export interface SearchAnswer {
   total: number;
   /** The number of memories in the database. */
   stored: number;
-  /** If there are none: the shared memories of folders that are not in use. */
+  /** If no memory is visible: the number of shared memories that belong to folders that are not in use. */
   hidden?: number;
   warnings: string[];
 }

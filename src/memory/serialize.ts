@@ -1,4 +1,7 @@
-/** A memory as JSON: a line of an export, and with fewer fields a shared file. */
+/**
+ * Converts a *memory* (a stored note from an investigation) to and from JSON. This is a line of an export and, with
+ * fewer fields, a file that is shared through git. Such input is untrusted, so it is validated and masked again.
+ */
 
 import { extname } from 'node:path';
 import { z } from 'zod';
@@ -40,7 +43,10 @@ function hasValidTimes(details: unknown): boolean {
   );
 }
 
-/** Format 1 has no `history`, format 2 none of `expected`, `fingerprint` and `baseline`, format 3 no `fault`, and format 4 no `until` in it. */
+/**
+ * Accepts all earlier formats. Format 1 lacks `history`; 2 lacks `expected`, `fingerprint` and `baseline`; 3 lacks
+ * `fault`; and 4 lacks `until` in a fault.
+ */
 const serialized = z.strictObject({
   id: z.string().regex(/^mem-[0-9a-f]{12}$/, 'must look like mem-0123456789ab'),
   type: z.enum(MEMORY_TYPES),

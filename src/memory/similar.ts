@@ -1,3 +1,8 @@
+/**
+ * Finds stored memories with nearly the same words as a new memory, so that `memory_create` can point out duplicates. A
+ * *probe* is a word that is looked up in the full-text index.
+ */
+
 import type { NameView } from './answer-schema.ts';
 import { indexText } from './content.ts';
 import { isStopWord, stem, tokenize } from './search/words.ts';
@@ -19,6 +24,7 @@ const LONGEST_WORDS = 12;
 const MAX_POSTINGS = 1500;
 const CANDIDATES = 6;
 const MAX_CHARS = 3000;
+/** A near-duplicate shares at least half of all the words of the two memories. */
 const MIN_SCORE = 0.5;
 const MAX_SIMILAR = 3;
 

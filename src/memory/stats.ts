@@ -1,3 +1,8 @@
+/**
+ * `memory_stats`: counts the *memories* (stored notes from investigations) by type, tag, pattern, module and month. A
+ * *session* is a memory of the type `episodic`, which records one investigation.
+ */
+
 import { statSync } from 'node:fs';
 import { z } from 'zod';
 import { loadCatalog } from '#catalog/patterns/load-catalog';
@@ -148,7 +153,7 @@ const listedRow = memoryRow.pick({
   shared: true,
 });
 
-/** The first memories that meet a condition, which ends in their order. */
+/** The first memories that meet an SQL condition. The condition ends with an `ORDER BY` clause. */
 function listMemories(db: Database, range: CreationRange, condition: string): z.infer<typeof listedRow>[] {
   return db.rows(
     listedRow,

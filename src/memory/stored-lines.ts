@@ -1,4 +1,8 @@
-/** The log lines that a memory holds, as tests of a record: its evidence, and the templates of its fingerprint. */
+/**
+ * Turns the log lines that a *memory* (a stored note on an incident) holds into tests that recognize the same lines in
+ * other logs, despite different numbers and ids. The lines are the *evidence* that its author cited, and the templates
+ * of its *fingerprint*, which lists what changed in the logs during the incident.
+ */
 
 import { readOutcomes } from '#catalog/signals/outcomes';
 import { REDACTED } from '#common/safety/secrets/redaction';
@@ -12,9 +16,9 @@ import { LABELED } from './fingerprint-lines.ts';
 import type { MemoryEvidence } from './store/record.ts';
 
 export interface StoredLine {
-  /** As the memory has it, without the time and level of a whole line. */
+  /** The line as the memory has it, without any time and level at its start. */
   text: string;
-  /** One, unless the text has several records. */
+  /** One test for each log record in the text. */
   records: StoredRecord[];
 }
 
@@ -45,7 +49,7 @@ export function lineOfEvidence({ file, text }: MemoryEvidence): StoredLine | und
 
 /** A template of this length may have been cut inside a word. */
 const LONG_TEMPLATE_CHARS = 200;
-/** Ends the error of a template, and is no part of the line: `code=503 | GET <*>`. */
+/** Matches the result code in a template such as `code=503 | GET <*>`. The code is not part of the logged line. */
 const RESULT = /(?:^| )code=(\d{3}|failed)(?= \| )/;
 
 /** Undefined for a change that is no line, such as a number that rose or a step that was repeated. */
@@ -66,14 +70,17 @@ export function lineOfChange({
   return record.words.length > 0 ? { text, records: [record] } : undefined;
 }
 
-/** The parts of a quote or a template that a record may have in another order: its lines, errors, fields and frame. */
+/**
+ * Splits a quote or a template into the parts that a record may have in another order: lines, errors, fields and frame.
+ */
 const BETWEEN_PARTS = /\n| \| | <- | (?=[\w.-]{1,60}=)| at (?=[\w.$/-]{1,200}:\d)/;
 const KEY = /(?<![\w.-])[\w.-]{1,60}=/g;
 const TOKEN = /[\w.…-]+/g;
 const VARIES = /\d|…|\.\.\./;
 
 /**
- * A record has a line if it has its words in their order. Anything may stand in the place of a word with a digit.
+ * Builds the test for a line: a record matches if it has the words of each part in order. A word with a digit matches
+ * anything.
  * @param codeSets the record must have all the failure codes of one of these
  * @param isBad the record must have a value that reports a failure, so that `failed=0` does not stand for `failed=450`
  */

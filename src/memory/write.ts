@@ -1,3 +1,9 @@
+/**
+ * Creates, updates and deletes *memories*, the stored notes from investigations, and keeps their history and search
+ * index current. A memory can *supersede* (replace) an older one. A *working* memory is a temporary hypothesis, which
+ * the final memory *promotes*: it replaces the hypothesis and links to it.
+ */
+
 import { untilOf } from '#common/fault';
 import { currentRoots } from '#common/project-folders';
 import { UserError } from '#common/user-error';
@@ -190,7 +196,7 @@ function checkSuccessor(old: MemoryRecord): void {
 /** Like `checkSuccessor`, and also rejects a successor that would form a cycle. */
 function checkExistingSuccessor(store: Store, old: MemoryRecord, successorId: string): void {
   checkSuccessor(old);
-  // Files and imports can bring a cycle.
+  // Shared files and imports may already contain a cycle, so the walk must not loop.
   const seen = new Set<string>();
   for (
     let id: string | undefined = successorId;
@@ -219,7 +225,7 @@ export interface DeleteAnswer {
  */
 export async function deleteMemory(id: string, nowMs = Date.now()): Promise<DeleteAnswer> {
   const { value, warnings } = await changeMemory((store) => {
-    // A copy whose file is gone is hidden, but may still hold a secret.
+    // The copy of a shared memory whose file is gone is hidden from the view `memories`, but may still hold a secret.
     const memory = findMemory(store.db, id, 'main.memories') ?? requireMemoryById(store, id);
     if (sharingOf(store.db, memory.id) === 'shared')
       store.notices.push(

@@ -1,4 +1,8 @@
-/** Runs the checks, links the problems that explain each other, and folds those with one reason. */
+/**
+ * Runs all checks of cluster objects, groups the problems that have the same reason, and links each group to the group
+ * that explains it. A problem's *depth* is its layer in `DEPTHS`: a deeper problem, such as a failed node, can cause a
+ * shallower one, such as an unready pod. Its *culprits* are the components to blame.
+ */
 
 import { distinct } from '#common/collections';
 import { andMore } from '#common/shorten';
@@ -58,16 +62,16 @@ const CHECKS: readonly Check[] = [
   restartsOnOneNode,
 ];
 
-/** The problems of one or more objects that have the same reason. Its own fields are those of the first. */
+/** The problems of one or more objects that have the same reason. The inherited fields come from the first member. */
 export interface ProblemGroup extends ObjectProblem {
   readonly members: readonly ObjectProblem[];
-  /** The deeper group that explains it. */
+  /** The group that explains this group, if every member is explained. */
   readonly cause: ProblemGroup | undefined;
 }
 
 /**
- * What is wrong in a cluster, the deepest first.
- * @param matters whether a problem is kept. Leftovers and history depend on what the logs show.
+ * The problems of a cluster. Firm problems (see `isFirm`) come first, and among them the deepest.
+ * @param matters whether to keep a problem. The caller judges leftovers and past problems by the logs.
  */
 export function findProblems(scene: Scene, matters: (problem: ObjectProblem) => boolean): ProblemGroup[] {
   const problems = CHECKS.flatMap((check) => check(scene)).filter(matters);
@@ -78,8 +82,8 @@ export function findProblems(scene: Scene, matters: (problem: ObjectProblem) => 
   const servicesOf = (entry: Pick<ProblemGroup, 'members'>): string[] =>
     distinct(entry.members.flatMap(({ culprits }) => culprits.map((name) => scene.map.serviceOf(name))));
   const broken = new Set(folded.filter(isFirm).flatMap(servicesOf));
-  // Among equals, a service comes before those that call it, the cluster's own pods before the
-  // applications, and a reason that many share before others.
+  // At equal depth, a service comes before its callers, `kube-system` before the applications, and a reason that many
+  // services share before a rarer one.
   const callsBroken = (entry: Pick<ProblemGroup, 'members'>): number =>
     Number(servicesOf(entry).some((name) => scene.map.calleesOf(name).some((callee) => broken.has(callee))));
   const isApplication = ({ object }: ObjectProblem): number =>
@@ -90,7 +94,7 @@ export function findProblems(scene: Scene, matters: (problem: ObjectProblem) => 
       keys: [
         Number(!isFirm(entry)),
         depthOf(entry),
-        // A node's past explains that of its pods.
+        // A node's past problem, such as a reboot, explains the past problems of its pods.
         Number(entry.depth === 'past' && entry.object.kind !== 'Node'),
         callsBroken(entry),
         isApplication(entry),
@@ -132,7 +136,10 @@ export function isFirm({ certainty }: ObjectProblem): boolean {
   return certainty === 'stated' || certainty === 'likely';
 }
 
-/** The text of a problem without its own names and numbers. Pods of different workloads can then have one reason. */
+/**
+ * The key by which problems are grouped: mainly the text, with the object's names and numbers masked. Pods of different
+ * workloads can then share a group.
+ */
 function reasonOf({ object, text, depth, certainty, culprits }: ObjectProblem, { map }: Scene): string {
   const isPod = object.kind === 'Pod' || object.kind === 'Container';
   const names = [
@@ -154,7 +161,10 @@ function reasonOf({ object, text, depth, certainty, culprits }: ObjectProblem, {
   ].join('\n');
 }
 
-/** The culprits of some problems. A workload stands for its pods if none of their revision is spared, except replacements. */
+/**
+ * The culprits of a group. A workload's name replaces those of its pods if all pods of their revision are affected,
+ * apart from completed pods and replacements of failed ones.
+ */
 function culpritsOf(members: readonly ObjectProblem[], { cluster, map }: Scene): string[] {
   const names = distinct(members.flatMap(({ culprits }) => culprits));
   const pods = new Set(members.map(({ object }) => object));

@@ -1,4 +1,4 @@
-/** Counts the objects that were checked and have no problem. */
+/** Counts the cluster objects that were checked and have no problem, so that an answer can say what was ruled out. */
 
 import { counted } from '#common/plural';
 import type { ApiObject } from '#formats/objects/api-object';
@@ -17,7 +17,7 @@ const NOUNS: Readonly<Record<string, string>> = {
   Unit: 'unit',
 };
 
-/** `10 of 11 pods, 12 Services, 4 nodes`. Events show only some objects, and not that these are fine. */
+/** For example `10 of 11 pods, 12 Services, 4 nodes`. Objects known only from events are not counted. */
 export function describeFine(cluster: Cluster, problems: readonly ProblemGroup[]): string {
   const broken = new Set(problems.flatMap(({ members }) => members.map(({ object }) => object)));
   const observed = cluster.all(...Object.keys(NOUNS)).filter(({ form }) => form !== 'events');

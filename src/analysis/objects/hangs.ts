@@ -1,4 +1,8 @@
-/** Folds the threads of a dump, and finds who waits for whom: cycles, and queues behind a lock. */
+/**
+ * Finds hangs in a dump of threads, goroutines or database sessions, all called threads here. A hang is a *cycle* of
+ * threads that wait for each other, or a *queue* of threads blocked behind one lock. A thread's `holders` are the
+ * threads that it waits for, and its *site* is its innermost frame of application code.
+ */
 
 import { distinct, maxBy, tally } from '#common/collections';
 import { duration } from '#common/format-numbers';
@@ -10,11 +14,16 @@ import { brief, clauses, lines, type ObjectProblem } from './problem.ts';
 export type Hang = Pick<ObjectProblem, 'pattern' | 'text' | 'evidence' | 'certainty'>;
 type ThreadGroup = readonly [Thread, ...Thread[]];
 
-/** Chosen, not fitted: a busy process has a few threads at a lock at any moment, and none for a minute. */
+/**
+ * A queue is a hang from this length on, since a busy process has a few threads at a lock at any moment. The thresholds
+ * here are judgments, and were not fitted to data.
+ */
 const MIN_QUEUE = 5;
+/** A shorter queue suffices if the holder is idle, because an idle holder is not about to release the lock. */
 const MIN_QUEUE_BEHIND_IDLE = 2;
+/** Ordinary contention does not last a minute, so a wait this long counts even for a single blocked thread. */
 const LONG_WAIT_MS = 60_000;
-/** Fewer threads at one place say nothing in a single dump. */
+/** The fewest threads that must wait for a result at one site for a single dump to suggest a stall. */
 const MIN_STALLED = 4;
 const SITE_CHARS = 90;
 const MAX_NAMED = 3;
@@ -28,12 +37,12 @@ export function waitingGroups(dump: Dump): ThreadGroup[] {
       ((state === 'waiting' || state === 'unknown') && frames.some((frame) => frame.isApplication)),
   );
   const groups = groupsOf(waiting, ({ state, frames, holders }) => {
-    // Threads that stand at one line may wait for one lock, however they got there.
+    // Threads of unknown state at the same line may wait for the same lock, so their callers are ignored.
     const stack =
       state === 'unknown' ? frames.slice(0, frames.findIndex((frame) => frame.isApplication) + 1) : frames;
     return [state, holders?.[0]?.place.line, ...stack.map(({ text, form = text }) => form)].join('\n');
   });
-  // Beside a queue, a single thread may be the one that holds it up.
+  // If there is a queue, a lone thread may be the one that holds it up.
   const showsSingles = (groups[0]?.length ?? 0) >= MIN_QUEUE || countUnclear(dump) > 0;
   return groups
     .filter((group) => showsSingles || group.length > 1 || group[0].state !== 'unknown')
@@ -52,8 +61,10 @@ export function flawOf(dump: Dump): string | undefined {
 }
 
 /**
- * The largest group that has waited at one place for a minute, or since an earlier dump, or that is most of a process and waits for a result, as a clause. That may be a hang,
- * or workers without work. A single thread does not count, since most programs have one that waits for their end.
+ * A clause about threads that wait without being blocked on a lock. It describes the largest group at one site that has
+ * waited for a minute or since the earlier dump, or else a group that waits for a result and has over half of all
+ * threads. Such a group may be a hang, or just workers without work. A single thread does not count, since most
+ * programs have one that waits for shutdown.
  */
 export function describeLastingWait(dump: Dump, earlier: Dump | undefined): string | undefined {
   const keyOf = ({ name, frames }: Thread): string => [name, ...frames.map(({ text }) => text)].join('\n');
@@ -77,7 +88,10 @@ export function describeLastingWait(dump: Dump, earlier: Dump | undefined): stri
   return isMost ? describeGroup(largest, dump) : undefined;
 }
 
-/** The threads of unknown state in application code. One among others does not count: it makes no cycle or queue. */
+/**
+ * Counts the threads of unknown state in application code. One such thread among others counts as 0, since it cannot
+ * form a cycle or a queue alone.
+ */
 function countUnclear({ threads }: Dump): number {
   const { length } = threads.filter(
     ({ state, frames }) => state === 'unknown' && frames.some((frame) => frame.isApplication),
@@ -104,7 +118,7 @@ export function countStates(dumps: readonly Dump[]): string {
     .join(', ');
 }
 
-/** A cycle, or else the longest queue that is too long or too old to be ordinary contention. */
+/** Finds a deadlock, or else the longest queue that is too long or too old to be ordinary contention. */
 export function findHang(dump: Dump): Hang | undefined {
   const { threads, noun, deadlock } = dump;
   const blocked = threads.filter(({ state }) => state === 'blocked');
@@ -140,7 +154,7 @@ export function findHang(dump: Dump): Hang | undefined {
     const holder = first.holders?.length ? headOf(first, heads) : undefined;
     const open = threads.filter(({ state, lock }) => state === 'idle in transaction' && lock === first.lock);
     const suspect = holder ?? open[0];
-    // One goroutine that can never send is a leak, and no hang.
+    // A goroutine that has long been unable to send is usually a leak, not a hang.
     const isOld =
       first.awaits !== 'a channel send' && queue.some(({ waitedMs = 0 }) => waitedMs >= LONG_WAIT_MS);
     if (!isOld && queue.length < (suspect && isAsleep(suspect) ? MIN_QUEUE_BEHIND_IDLE : MIN_QUEUE)) continue;
@@ -163,7 +177,7 @@ function isAsleep({ state, awaits }: Thread): boolean {
   return state.startsWith('idle') || (state === 'waiting' && awaits === undefined);
 }
 
-/** The largest first. */
+/** Groups threads by a key, the largest group first. */
 function groupsOf(threads: readonly Thread[], keyOf: (thread: Thread) => unknown): ThreadGroup[] {
   return [...Map.groupBy(threads, keyOf).values()]
     .flatMap(([first, ...rest]): ThreadGroup[] => (first ? [[first, ...rest]] : []))
@@ -204,7 +218,7 @@ function describeHolder(holder: Thread): string {
   return `in ${siteOf(holder)}${call ? `, calling ${brief(call, SITE_CHARS)}` : ''}`;
 }
 
-/** The thread at the end of a chain of holders, which has no cycle. */
+/** The thread at the end of a chain of holders. The chain must have no cycle. `known` caches the results. */
 function headOf(thread: Thread, known: Map<Thread, Thread>): Thread {
   const chain: Thread[] = [];
   let head = thread;

@@ -1,4 +1,8 @@
-/** Applies network policies to the calls that pods are configured to make. */
+/**
+ * Evaluates Kubernetes network policies against *calls*, which are the addresses in pods' configurations. The input is
+ * often incomplete (a `kubectl get` table has no rules, for example), so each test answers yes, no, or why it cannot
+ * tell. A policy *isolates* the pods that it selects: only traffic that a rule admits may then pass.
+ */
 
 import { distinct, memoizeWeakly } from '#common/collections';
 import { listAndCount } from '#common/shorten';
@@ -25,7 +29,7 @@ interface Peer {
   readonly isSelectedBy: (selector: LabelSelector) => Answer;
 }
 
-/** The port that is called. Policies see that of the pod, not that of the Service. */
+/** The port that is called. Policies apply to the pod's port, not to the Service's. */
 interface CalledPort {
   /** Empty if unknown. */
   readonly numbers: readonly number[];
@@ -41,7 +45,7 @@ interface RestrictedCall {
   readonly text: string;
   /** The end that the policy selects. */
   readonly isolated: string;
-  /** Why the input does not tell whether a rule admits the call. Undefined if none does. */
+  /** Why the input does not tell whether a rule admits the call. Undefined if the call is certainly forbidden. */
   readonly unknown: string | undefined;
 }
 
@@ -58,7 +62,7 @@ const DNS_PORT: CalledPort = {
 const NAME_LABEL = 'kubernetes.io/metadata.name';
 const MAX_NAMED = 3;
 
-/** Of a namespace that was not read, only the label with its name is known. */
+/** Whether a selector matches a namespace. If the namespace was not read, only its name label is known. */
 function selectsNamespace(selector: LabelSelector, namespace: string | undefined, cluster: Cluster): Answer {
   const { matchLabels = {}, matchExpressions = [] } = selector;
   const keys = [...Object.keys(matchLabels), ...matchExpressions.map(({ key }) => key)];
@@ -86,7 +90,10 @@ function admitsPort({ port, endPort, protocol = 'TCP' }: PolicyPort, called: Cal
   return called.numbers.some((number) => number >= first && number <= (endPort ?? first));
 }
 
-/** @param namespace that of the policy */
+/**
+ * Whether a rule admits the other end of a connection.
+ * @param namespace the policy's namespace
+ */
 function admitsPeer(rule: PolicyRule, namespace: string | undefined, peer: Peer, cluster: Cluster): Answer {
   const sources = [...(rule.from ?? []), ...(rule.to ?? [])];
   const answers = sources.map(({ podSelector = {}, namespaceSelector, ipBlock }) => {
@@ -137,13 +144,16 @@ function portOf(call: ServiceCall, { form, spec }: ApiObject, callee: ApiObject)
   };
 }
 
-/** On its host's network, `ClusterFirst` means the host's resolver. */
+/** Whether a pod asks the cluster's DNS. With `hostNetwork`, `ClusterFirst` falls back to the host's resolver. */
 export function usesClusterDns(object: ApiObject): boolean {
   const { dnsPolicy = 'ClusterFirst', hostNetwork } = podSpecOf(object);
   return dnsPolicy === 'ClusterFirstWithHostNet' || (dnsPolicy === 'ClusterFirst' && !hostNetwork);
 }
 
-/** The calls and lookups of which policies isolate one end, and no rule is known to admit the other. One for each call. */
+/**
+ * The calls that policies forbid or may forbid, including their DNS lookups. Each call has at most one entry, and a
+ * certain restriction is preferred.
+ */
 export const judgeCalls = memoizeWeakly((cluster: Cluster): RestrictedCall[] => {
   const policies = Map.groupBy(cluster.all('NetworkPolicy'), ({ metadata }) => metadata.namespace);
   const restriction = (
@@ -196,9 +206,9 @@ export const judgeCalls = memoizeWeakly((cluster: Cluster): RestrictedCall[] => 
   });
 });
 
-/** A policy of which the input does not tell whether it allows some calls. */
+/** A policy that could not be evaluated for some calls, because the input is incomplete. */
 export interface UnresolvedPolicy {
-  /** A clause that names it, the calls and the reason. */
+  /** A clause that names the policy, the calls and the reason. */
   readonly text: string;
   readonly place: ObjectPlace;
 }

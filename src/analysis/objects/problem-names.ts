@@ -1,4 +1,7 @@
-/** The names of a problem: that of its suspect, and those by which logs refer to it. */
+/**
+ * Names for a problem of a cluster object: how an answer names the suspect, and the names by which log lines may refer
+ * to the problem. A problem's *culprits* are the components to blame, such as the users of a missing Secret.
+ */
 
 import { distinct } from '#common/collections';
 import { listAndCount } from '#common/shorten';
@@ -10,7 +13,7 @@ import { PROCESS } from './processes.ts';
 
 const NAMES_SHOWN = 8;
 
-/** The kinds that are a component themselves. Any other object comes with its user. */
+/** The kinds that are components themselves. Other objects, such as Secrets, are named together with their users. */
 const COMPONENTS = new Set([
   'Pod',
   'Container',
@@ -36,7 +39,10 @@ export function suspectName({
   return users === name ? `${kind} ${name}` : `${kind} ${name} of ${users}`;
 }
 
-/** The names and addresses by which a line refers to a problem. A caller's own name does not refer to its setting. */
+/**
+ * The names and addresses by which a log line may refer to a problem. For a wrong address or a systemd unit, the
+ * culprit's own name is too general and is left out.
+ */
 export function namesOf({ names = [], culprits, depth, object }: ObjectProblem, map: SystemMap): string[] {
   if (depth === 'address' || object.kind === 'Unit') return [...names];
   const components = distinct(

@@ -1,4 +1,8 @@
-/** What a check of objects reports, and the wording that checks share. */
+/**
+ * The types and text helpers that the checks of cluster objects share. A *check* is a pure function that reads saved
+ * state, such as `kubectl` output, and returns problems. The *map* lists the system's components, their addresses and
+ * who calls whom.
+ */
 
 import type { PatternId } from '#catalog/patterns/names';
 import { maxBy } from '#common/collections';
@@ -8,7 +12,11 @@ import type { ApiObject, ObjectPlace } from '#formats/objects/api-object';
 import type { SystemMap } from '#telemetry/system/map';
 import type { Cluster, ClusterEvent } from '#telemetry/system/objects/cluster';
 
-/** Where a problem lies, from the deepest to the most superficial. A deeper one can cause those after it. */
+/**
+ * The layers in which a problem can lie, the deepest first. A deeper problem can cause those after it. `unit` is a
+ * systemd unit, `reference` an object that a pod needs, `address` a caller's setting, `shared` something that several
+ * failing workloads have in common, and `past` a problem that is over.
+ */
 export const DEPTHS = [
   'unit',
   'node',
@@ -27,25 +35,26 @@ export const DEPTHS = [
 export interface ObjectProblem {
   readonly depth: (typeof DEPTHS)[number];
   readonly pattern: PatternId;
-  /** What is wrong. An object that does not exist has only a kind and a name. */
+  /** The faulty object. An object that does not exist has only a kind and a name. */
   readonly object: Pick<ApiObject, 'kind' | 'metadata' | 'spec'>;
-  /** What is wrong with it, as a predicate: `does not exist`. */
+  /** What is wrong with the object, as a predicate: `does not exist`. */
   readonly text: string;
-  /** The components in the map that are at fault through it: its users, or its host. */
+  /** The components of the map to blame, such as the object's users or its host. */
   readonly culprits: readonly string[];
-  /** The lines that show it, the best first. */
+  /** The lines that show the problem, the best first. */
   readonly evidence: readonly [ObjectPlace, ...ObjectPlace[]];
-  /** The pods and other objects whose own problems it explains. */
+  /** The pods and other objects whose own problems this problem explains. */
   readonly affects: readonly ApiObject[];
   /**
-   * `stated`: the platform reports it, or its rules leave no doubt. `likely`: it is rarely harmless. `weak`: it is
-   * often harmless. `leftover`: real clusters are full of these, so it counts only if the logs or the symptom name it.
+   * `stated`: the platform reports the problem, or the platform's rules leave no doubt. `likely`: such a state is
+   * rarely harmless. `weak`: it is often harmless. `leftover`: it is common in healthy clusters, and counts only if the
+   * logs or the user's symptom name it.
    */
   readonly certainty: 'stated' | 'likely' | 'weak' | 'leftover';
-  /** The names and addresses by which logs refer to it, besides those of its culprits. */
+  /** The names and addresses by which logs refer to the problem, besides those of its culprits. */
   readonly names?: readonly string[];
   readonly sinceMs?: number | undefined;
-  /** Set if it is over. */
+  /** Set if the problem is over. */
   readonly endMs?: number | undefined;
 }
 
@@ -68,7 +77,7 @@ export interface Scene {
 
 export type Check = (scene: Scene) => ObjectProblem[];
 
-/** What ended longer ago than this is history. Kubernetes keeps events as long. */
+/** A problem that ended longer ago than this is not current. One hour is also how long Kubernetes keeps events. */
 export const RECENT_MS = 3_600_000;
 
 const MAX_MESSAGE_CHARS = 240;
@@ -87,7 +96,7 @@ export function brief(message: string | undefined, maxChars = MAX_MESSAGE_CHARS)
   return text.length <= maxChars ? text : `${text.slice(0, maxChars * 0.6)}…${text.slice(-maxChars * 0.4)}`;
 }
 
-/** Joins the parts of a problem that are known. */
+/** Joins the parts of a text, skipping those that are empty, false or undefined. */
 export function clauses(separator: string, ...parts: (string | false | undefined)[]): string {
   return parts.filter(Boolean).join(separator);
 }
@@ -98,7 +107,10 @@ export function describeLabels(labels: Readonly<Record<string, string | undefine
     .join(',');
 }
 
-/** The most detailed warning of the latest reason. `BackOff` only repeats an earlier reason, so it comes last. */
+/**
+ * The latest warning, or the most detailed one if its reason is `Failed`. `BackOff` only follows from an earlier
+ * warning, so it is the last resort.
+ */
 export function lastWarning(events: readonly ClusterEvent[], ...reasons: string[]): ClusterEvent | undefined {
   const warnings = events.filter(
     ({ isWarning, reason }) => isWarning && (reasons.length === 0 || reasons.includes(reason)),
@@ -112,7 +124,7 @@ export function lastWarning(events: readonly ClusterEvent[], ...reasons: string[
   );
 }
 
-/** The lines that exist, after one that always does. */
+/** Builds a list of evidence from a required first line and optional further lines. */
 export function lines(
   first: ObjectPlace,
   ...more: (ObjectPlace | false | undefined)[]

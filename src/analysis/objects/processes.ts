@@ -1,15 +1,18 @@
-/** Assigns dumps to the processes that they show, and makes problems of their hangs. */
+/**
+ * Groups thread dumps by the process that they show, and turns each process's hang into a problem like those of cluster
+ * objects.
+ */
 
 import { type Dump, fileName } from '#telemetry/system/dumps/dump';
 import type { ProblemGroup } from './find-problems.ts';
 import { describeLastingWait, findHang, flawOf } from './hangs.ts';
 
-/** The kind of the object of a hang. */
+/** The `kind` of the object that stands for a hung process. */
 export const PROCESS = 'Process';
 
 export interface DumpedProcess {
   readonly name: string;
-  /** Its last dump with a hang, or else its last. Counts are never added up over dumps. */
+  /** The process's last dump with a hang, or else its last dump. Counts are never added up over dumps. */
   readonly dump: Dump;
   readonly dumpCount: number;
   readonly problem: ProblemGroup | undefined;
@@ -18,8 +21,8 @@ export interface DumpedProcess {
 }
 
 /**
- * Those that hang come first.
- * @param writerOf the only node that logs to a file
+ * The dumped processes, those that hang first.
+ * @param writerOf the node that writes a file, if there is only one
  */
 export function processesOf(
   dumps: readonly Dump[],
@@ -32,7 +35,7 @@ export function processesOf(
     if (chosen === undefined) return [];
     const { dump, hang } = chosen;
     const name = writerOf(dump.place.file) ?? dump.label ?? nameOfFile(dump.place.file);
-    // A deadlock ends only if something is killed, so it counts even then.
+    // A later complete dump without a hang weakens a queue. A deadlock stays certain, since only a kill ends it.
     const isOver = judged.slice(judged.indexOf(chosen) + 1).some((later) => !flawOf(later.dump));
     const problem = hang && {
       ...hang,

@@ -1,4 +1,7 @@
-/** What the last rollout of each workload changed in its pod template, and which of its ConfigMaps were edited. */
+/**
+ * Describes recent changes to a cluster, which are likely causes of an incident: what each workload's last rollout
+ * changed in its pod template, and which ConfigMaps in use were edited.
+ */
 
 import { distinct, maxBy } from '#common/collections';
 import { isObject, membersOf } from '#common/json';
@@ -11,7 +14,7 @@ import { referencesOf } from './checks/references.ts';
 
 export interface Rollout {
   readonly object: ApiObject;
-  /** The workloads that it concerns. */
+  /** The workloads that the change affects. */
   readonly services: readonly string[];
   readonly timeMs: number | undefined;
   readonly text: string;
@@ -117,7 +120,7 @@ function differences(
     const show = (text: string | undefined): string => {
       if (text === undefined) return 'none';
       const remainder = shared && value.startsWith(shared) ? text.slice(shared.length) : text;
-      // Other fields that mention a secret only name it.
+      // Only environment variables are masked by name. Other fields, such as `secretName`, hold no secret value.
       const name = /\.env\.([^.]{1,200})$/.exec(path)?.[1] ?? '';
       return truncateText(maskSetting(name, remainder), VALUE_CHARS);
     };

@@ -1,4 +1,7 @@
-/** The latest analyses of a process, by id. */
+/**
+ * Keeps the latest analyses of this process in memory, so that a later call can name their files by `analysis_id`. An
+ * *analysis* is one call of `analyze_logs`.
+ */
 
 import { LRUCache } from 'lru-cache';
 import { UserError } from '#common/user-error';
@@ -12,7 +15,7 @@ export interface AnalysisInputs {
   /** The requested paths, made absolute. */
   paths: readonly string[];
   dateOrder: DateOrder | undefined;
-  /** By path. */
+  /** The state of each file, by path. */
   stamps: ReadonlyMap<string, FileStamp>;
 }
 

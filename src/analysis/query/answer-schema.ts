@@ -1,4 +1,7 @@
-/** The answer of `query_logs`. */
+/**
+ * The schema of the answer of `query_logs`. An answer lists records, short lines or groups with counts. A *kind* is the
+ * records with the same template, level, HTTP failure status and cause.
+ */
 
 import { z } from 'zod';
 import {
@@ -28,7 +31,7 @@ const distribution = {
 };
 
 export const queryLogsOutput = z.object({
-  /** Says that the answer is partial or stale. It comes first. */
+  /** Says that the answer is partial or stale. This field is shown first. */
   notice: optionalString,
   root: string,
   records: table({
@@ -39,7 +42,7 @@ export const queryLogsOutput = z.object({
     /** Absent when `fields` were asked for. */
     text: optionalString,
     fields: freeForm.optional(),
-    /** The messages between replicas that this one stands for. */
+    /** Describes the similar messages between replicas that this record stands for. */
     folded: optionalString,
     ...secondary({
       /** How many further lines the record has (a stack trace); `around` shows them. */
@@ -55,7 +58,7 @@ export const queryLogsOutput = z.object({
     /** The template, kind, node, level, file or field value, or the start of the time bucket. */
     key: text,
     count: number,
-    /** Its earliest record; for a file without one, its first line. */
+    /** The group's earliest record. For a file without records, its first line. */
     first: z.object(place),
     start: optionalString,
     end: optionalString,

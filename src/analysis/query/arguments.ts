@@ -1,3 +1,5 @@
+/** The arguments of `query_logs`. `.register(flag, …)` adds what the command line needs to offer one as a flag. */
+
 import { z } from 'zod';
 import { DEFAULT_MAX_BYTES, maxBytesParam } from '#common/arguments';
 import { flag } from '#common/flags';

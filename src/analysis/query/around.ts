@@ -1,4 +1,7 @@
-/** Shows whole lines around one line of any text file under the paths. */
+/**
+ * The `around` argument of `query_logs`: shows whole lines around one line of any text file, like `grep -C`. A *record*
+ * is one log entry, and the *table* has a row for each record.
+ */
 
 import { partitionPoint } from '#common/binary-search';
 import type { RunContext } from '#common/run-context';
@@ -19,7 +22,7 @@ import { streamsNamed } from './filters.ts';
 import { recordRow } from './record-row.ts';
 
 export interface AroundRequest extends NonNullable<QueryArguments['around']> {
-  /** If set, only their lines are shown and counted. */
+  /** If set, only the lines of these nodes are shown and counted. */
   nodes: string[] | undefined;
   asLines: boolean;
   maxBytes: number;
@@ -28,9 +31,9 @@ export interface AroundRequest extends NonNullable<QueryArguments['around']> {
 const FILES_SHOWN = 8;
 
 /**
- * Blank lines get no row. As a record, a line that starts one has its time, node and level. A line with several records
- * has a row for each.
- * @param input what is to be said about the input
+ * Answers with a row for each line that is not blank. A line that starts a record also has the record's time, node and
+ * level. A line with several records has a row for each.
+ * @param input the notices and warnings about the input, to include in the answer
  * @throws UserError unless the request names one text file
  */
 export async function queryAround(
@@ -85,7 +88,7 @@ export async function queryAround(
   return fitAround(answer, rows, request);
 }
 
-/** No answer has room for more. */
+/** Limits the work for a line with very many records. No answer has room for more. */
 const MAX_RECORDS_IN_LINE = 1_000;
 
 function rowsIn(
@@ -104,8 +107,8 @@ function rowsIn(
 }
 
 /**
- * The nearest lines of some nodes, in ascending order.
- * @throws UserError if they have none in the file
+ * The lines of some nodes that are nearest to the requested line, in ascending order.
+ * @throws UserError if the nodes have no line in the file
  */
 function linesOfNodes(
   { loaded, reader }: TableAccess,
@@ -157,7 +160,7 @@ function findFile({ root, files, others, skipped }: Inputs, wanted: string): Log
   );
 }
 
-/** The other long lines are shortened first, then the farthest lines go, and only then is the line itself cut. */
+/** Fits the answer into `maxBytes`: shortens the other lines, then drops the farthest, then cuts the requested line. */
 function fitAround(
   answer: QueryAnswer,
   rows: readonly RecordRow[],

@@ -1,4 +1,7 @@
-/** Rules out rows whose bytes lack the words that a search needs, so that they are neither decoded nor parsed. */
+/**
+ * A quick prefilter for text searches. It rules out log records (*rows* of the table) whose raw bytes lack a word that
+ * the search needs, so that they are neither decoded nor parsed.
+ */
 
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { MAX_SCANNED_BYTES } from '#telemetry/table/scan/file-scan';
@@ -6,7 +9,7 @@ import type { TableFile } from '#telemetry/table/table';
 import type { TableAccess } from '#telemetry/table/table-access';
 
 const WINDOW_BYTES = 256 * 1024;
-/** No envelope escapes or splits these. */
+/** Runs of letters and digits, which look the same inside a wrapper such as a JSON string. */
 const PLAIN_WORD = /[A-Za-z\d]+/g;
 
 /** A search sees masked text, in which a word may come from a mask and not from the file. */
@@ -22,11 +25,11 @@ export class ByteSearch {
   /** One character for each byte of a part of the file, which starts at `#offset`. */
   #text = '';
   #offset = 0;
-  /** There is no word from `#from` to `#hit`, where the next one starts. */
+  /** Caches the last search: no word starts between the file offsets `#from` and `#hit`, and one starts at `#hit`. */
   #from = 0;
   #hit = -1;
 
-  /** @param required a record that matches has all the words of one of these, in any case */
+  /** @param required a matching record has all the words of at least one of these texts, ignoring case */
   constructor(access: TableAccess, required: readonly string[]) {
     const longest = required.map((text) =>
       (text.match(PLAIN_WORD) ?? []).filter(isOfFile).reduce((a, b) => (b.length > a.length ? b : a), ''),
@@ -35,7 +38,7 @@ export class ByteSearch {
     this.#words = longest.includes('') ? undefined : new RegExp(longest.join('|'), 'gi');
   }
 
-  /** It is fastest for rows in ascending order. */
+  /** False if the row's bytes lack the words. This is fastest for rows in ascending order. */
   mayMatch(row: number): boolean {
     const words = this.#words;
     if (words === undefined) return true;

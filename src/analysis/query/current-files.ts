@@ -1,4 +1,7 @@
-/** Finds out how the files of an analysis have changed since it ran. */
+/**
+ * Finds out how the files of an earlier `analyze_logs` call have changed, so that a query by `analysis_id` can follow
+ * rotated logs and warn that line numbers may differ. A file that has only grown counts as unchanged.
+ */
 
 import { readdirSync } from 'node:fs';
 import { basename, dirname, join, sep } from 'node:path';
@@ -17,7 +20,7 @@ export const STALE =
   'Stale analysis: its files have changed. This answer is from their current content, so line numbers may differ (see "warnings").';
 const CHANGES_SHOWN = 5;
 
-/** The paths under which the logs of an analysis are now, with those they were rotated to. */
+/** The paths that now hold the logs of an analysis, including the files that the logs were rotated to. */
 export async function currentFiles(
   analyzed: readonly LogFile[],
   inputs: AnalysisInputs,
@@ -35,7 +38,7 @@ export async function currentFiles(
     .filter(({ path }) => inputs.stamps.has(path))
     .flatMap((file) => rotatedSince(file, context));
   return {
-    // If none is left, opening them gives the error that says why.
+    // If no file is left, return the original paths: opening them gives the error that says why.
     paths: paths.length + rotated.length === 0 ? [...inputs.paths] : [...paths, ...rotated],
     describeChanges(files) {
       const fresh = files.filter((file) => isChanged(file) || rotated.includes(file.path));

@@ -1,23 +1,27 @@
-/** The cursor of `query_logs`. It has no state in the server, so it works in a later process too. */
+/**
+ * The cursor of `query_logs`. It holds all its state, so it also works in a later process. `p50` skips 50 results. A
+ * query that runs out of time is answered in *parts*, each a range of the table's rows (one row for each log record).
+ * The cursor then also has that range and a hash, as in `r1000-2000-HASH_p50`.
+ */
 
 import { UserError } from '#common/user-error';
 import { Hash } from '#telemetry/table/hashing';
 import type { Table } from '#telemetry/table/table';
 
 export interface Cursor {
-  /** The rows of the table that the query covers. A query that ran out of time is answered in parts. */
+  /** The first row of the part. */
   firstRow: number;
-  /** Undefined for all that follow. */
+  /** The row after the part. Undefined if the part runs to the end of the table. */
   endRow: number | undefined;
   /** The number of records, lines or groups of that part on earlier pages. */
   offset: number;
-  /** Identifies the records at the borders of the part. */
+  /** A hash of the records at the borders of the part, which detects changed files. */
   check?: string | undefined;
 }
 
 const CURSOR = /^(?:r(\d{1,9})-(\d{0,9})-([\da-z]{1,7})_)?p(\d{1,9})$/;
 
-/** @throws UserError unless it was made by `formatCursor` */
+/** @throws UserError unless the text was made by `formatCursor` */
 export function parseCursor(text: string = 'p0'): Cursor {
   const [, first = '0', end, check, offset] = CURSOR.exec(text) ?? [];
   if (offset === undefined)

@@ -1,4 +1,7 @@
-/** The fields that a query names, and what to say if they are missing. */
+/**
+ * Reads the named fields of log records for a query, and explains a missing field by listing those that exist. A *row*
+ * is a record's index in the table, and a *form* is the records that differ only in their variable parts.
+ */
 
 import { memoize } from '#common/collections';
 import { highestFirst, increment } from '#common/counting';
@@ -10,7 +13,7 @@ import type { FieldValue } from '#formats/logs/fields/record-values';
 import { FieldColumn } from '#telemetry/table/field-column';
 import { TableAccess } from '#telemetry/table/table-access';
 
-/** Field names are collected from the first record of this many forms. */
+/** Field names are collected from one record of each of the most frequent forms, up to this many. */
 const MAX_FORMS = 2_000;
 const NAMES_SHOWN = 30;
 const MAX_NAME_CHARS = 48;
@@ -21,7 +24,7 @@ const EXAMPLE_CANDIDATES = 200;
 export class FieldAccess extends TableAccess {
   readonly field: (name: string) => FieldColumn = memoize((name: string) => new FieldColumn(this, name));
 
-  /** Whether any of some rows has a field. */
+  /** Whether at least one of the rows has the field. */
   hasField(name: string, rows: readonly number[]): boolean {
     const field = this.field(name);
     return rows.some((row) => field.quantityOf(row) !== undefined);

@@ -1,3 +1,5 @@
+/** Parses and evaluates the `where` conditions of `query_logs`, such as `took>1.5s`, converting between units. */
+
 import { parseQuantity, type Quantity, unitOfSuffix } from '#common/quantity';
 import { UserError } from '#common/user-error';
 import type { FieldValue } from '#formats/logs/fields/record-values';
@@ -14,7 +16,9 @@ type Operator = keyof typeof COMPARISONS;
 
 const OPERATOR = /[=!<>~]{1,3}/;
 const SECOND_CONDITION = /(?:,| and | or |&&|\|\|) ?[\w.@-]{1,64} ?(?:[=<>]|!=)/i;
-/** Without a sign or a point only short forms count, since `4217e803` is more likely a hash. */
+/**
+ * Scientific notation. Without an exponent sign or a point only short forms count: `4217e803` is more likely a hash.
+ */
 const SCIENTIFIC = /^-?\d{1,17}(?:\.\d{1,20})?e[+-]\d{1,3}$|^-?\d{1,17}\.\d{1,20}e\d{1,3}$|^-?\de\d{1,2}$/i;
 /** A unit at the end of a field name: `took_ms`, `elapsedSeconds`, `size.bytes`. */
 const NAME_SUFFIX = /[_.-]([a-z]{1,12})$|[a-z]([A-Z][A-Za-z]{1,11})$/;
@@ -87,6 +91,7 @@ export class FieldCondition {
 /** A value as a number: durations in ms, sizes in bytes. Undefined if it is not numeric. */
 export function toQuantity(value: FieldValue): Quantity | undefined {
   if (typeof value === 'number') return { value, unit: '' };
+  // Text of more than 40 characters is too long to be a number with a unit.
   if (typeof value === 'boolean' || value.length > 40) return undefined;
   if (SCIENTIFIC.test(value)) return { value: Number(value), unit: '' };
   const quantity = parseQuantity(value.trim().replace(/ (?=\D)/, ''));

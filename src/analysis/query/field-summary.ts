@@ -1,4 +1,4 @@
-/** The percentiles of a numeric field. */
+/** Computes the percentiles of a numeric field, for the `stats` argument of `query_logs`. */
 
 import type { Quantity } from '#common/quantity';
 import { quantileOfSorted, sortedCopy } from '#common/statistics/quantile';
@@ -22,7 +22,7 @@ export class FieldSummary {
     this.#withUnit = unitFromName(field);
   }
 
-  /** Adds the value of a row and returns it, if it has one. */
+  /** Adds the field's value in a row, and returns that value. Undefined if it is missing or was skipped. */
   add(row: number): number | undefined {
     const value = this.#access.field(this.field).quantityOf(row);
     if (value === undefined) return undefined;

@@ -1,4 +1,7 @@
-/** Accounts for every file under the paths: what it was taken as, or why it was skipped. */
+/**
+ * Answers `group_by: "file"` of `query_logs`: lists every file under the paths with how it was read, or why it was
+ * skipped.
+ */
 
 import { highestFirst } from '#common/counting';
 import { counted } from '#common/plural';

@@ -1,4 +1,8 @@
-/** Selects the rows that pass the filters of a query. The tests on columns come before those that need text. */
+/**
+ * Turns the filters of `query_logs` into tests of the table's *rows*, one for each log record. Tests that read only the
+ * table's columns run before those that need a record's text. A *form* is the records that differ only in their
+ * variable parts, and a *stream* is the records of one file with the same writer.
+ */
 
 import { unknownValue } from '#common/nearest-name';
 import { REDACTED } from '#common/safety/secrets/redaction';
@@ -31,7 +35,7 @@ export interface Filters extends Pick<QueryArguments, 'nodes' | 'template' | 'tr
 export interface NamedTest {
   name: string;
   test: RowTest;
-  /** The number of rows that passed it and all tests before it. */
+  /** The number of rows that passed this test and all tests before it. */
   passed: number;
   /** Set for a `where` entry. */
   condition?: FieldCondition;
@@ -96,7 +100,7 @@ export function rowTests(
   return tests;
 }
 
-/** Whether a row passes all tests. Each test that it passes counts it. */
+/** Whether a row passes all tests. Increments `passed` of each test up to the first that fails. */
 export function passes(tests: readonly NamedTest[], row: number): boolean {
   for (const each of tests) {
     if (!each.test(row)) return false;
@@ -105,7 +109,7 @@ export function passes(tests: readonly NamedTest[], row: number): boolean {
   return true;
 }
 
-/** For each stream, whether one of some names stands for its node, or is one that its records give their writer. */
+/** For each stream, whether `names` has its node, or the writer, service or host that its records name. */
 export function streamsNamed({ table, nodes }: LoadedTable, names: readonly string[]): boolean[] {
   const wanted = new Set(
     names.flatMap((name) => [name.trim(), ...nodes.named(name)]).map((name) => name.toLowerCase()),
@@ -130,7 +134,10 @@ function traceSearch(traceId: string): Search {
   return { test, required: [wanted] };
 }
 
-/** A test of whether the message or any line of a record matches. It sees masked text, or counts would spell out a secret. */
+/**
+ * Tests whether the message or any line of a record matches. The test sees masked text, because match counts could
+ * otherwise reveal a secret letter by letter.
+ */
 export function matchText(access: TableAccess, { test, required }: Search): RowTest {
   const { loaded, reader, mask } = access;
   const bytes = new ByteSearch(access, required);

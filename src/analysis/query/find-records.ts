@@ -1,4 +1,8 @@
-/** Looks for several records in one pass over the logs and the files of state. */
+/**
+ * Looks for several wanted records in one pass over the logs and over saved state, such as `kubectl` output. A *row* is
+ * a log record's index in the table. A *form* is the records that differ only in their *slots*, or variable parts, so
+ * one miss can often rule out a whole form.
+ */
 
 import { once } from '#common/once';
 import { readLines } from '#formats/files/read-lines';
@@ -9,7 +13,7 @@ import type { Form } from '#telemetry/table/table';
 import type { TableAccess } from '#telemetry/table/table-access';
 import { ByteSearch } from './byte-search.ts';
 
-/** A row is parsed only if its bytes have this many of a wanted record's words, the longest ones. */
+/** A row is parsed only if its bytes have the longest words of a wanted record, up to this many. */
 const SCREENING_WORDS = 4;
 /** The search for a record is given up after this many rows that have its words and fail its test. */
 const MAX_MISSES = 5_000;
@@ -25,17 +29,20 @@ export function searchedText({ reader, loaded }: TableAccess, row: number): stri
     .join('\n');
 }
 
-/** A row, or `state` for a line that describes an object. `unknown` if the time ran out, or too many rows looked like it. */
+/**
+ * Where a record was found: a row, or `state` for a line in a file of saved state. `unknown` means that the time ran
+ * out, or that the search was given up after `MAX_MISSES` rows.
+ */
 type Found = number | 'state' | 'absent' | 'unknown';
 
 /**
- * Where each wanted record first is.
+ * The first occurrence of each wanted record.
  * @throws the reason of the signal when aborted
  */
 export async function findRecords(access: TableAccess, wanted: readonly WantedRecord[]): Promise<Found[]> {
   const found = await findRows(access, wanted);
   const { signal, deadlineMs = Infinity } = access.context;
-  // The table has only the events of a file of state.
+  // Of a file of saved state, the table has only the events, so the file is read line by line.
   for (const file of access.loaded.inputs.files.filter(({ state }) => state !== undefined)) {
     if (!found.includes('absent')) break;
     if (performance.now() > deadlineMs)

@@ -1,4 +1,7 @@
-/** What can be said of a table at once, for a call whose time runs out while the table is analyzed. */
+/**
+ * A quick summary of loaded logs, which stands in for the answer if the time runs out during their analysis. It works
+ * on *forms*: groups of records that differ only in their variable parts.
+ */
 
 import { firstOfEach } from '#common/collections';
 import { sumBy } from '#common/counting';
@@ -14,7 +17,7 @@ import { TableAccess } from '#telemetry/table/table-access';
 const MAX_ROWS = 12;
 const MAX_QUOTE_CHARS = 160;
 
-/** The counts of errors and warnings, and a record of the most frequent ones. It parses only the records that it quotes. */
+/** Counts errors and warnings, and quotes an example of each of the most frequent. Only those examples are parsed. */
 export function firstLook(loaded: LoadedTable, context: RunContext): { verdict: string; lines: string[] } {
   const { table, unread } = loaded;
   const counts = table.occurrences('form');

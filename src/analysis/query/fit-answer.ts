@@ -1,4 +1,4 @@
-/** Fits a page of records, lines or groups into `max_bytes`. */
+/** Fits one page of a `query_logs` answer into `max_bytes`, and gives a cursor for what is left out. */
 
 import { jsonBytes } from '#common/safety/safe-output';
 import { fitToSize } from '#common/size/fit-to-size';
@@ -7,10 +7,10 @@ import type { QueryAnswer } from './answer-schema.ts';
 /** The items of a page, of which the first few are shown. */
 export interface Page {
   items: number;
-  /** What an omission calls those that follow. */
+  /** The name of the remaining items in the note on omissions, such as `more groups`. */
   what: string;
   show(count: number): Partial<QueryAnswer>;
-  /** How many follow the first `count` items. */
+  /** How many records or groups remain after the first `count` items. */
   countAfter(count: number): number;
 }
 
@@ -23,7 +23,7 @@ export interface PageLimits {
 }
 
 const MAX_WARNINGS = 10;
-/** Warnings give way to records, but these stay. */
+/** This many warnings are kept until only one item is left. */
 const MIN_WARNINGS = 2;
 
 /** The answer with as many items of a page as fit, and a cursor for the rest. */
@@ -35,6 +35,7 @@ export function fitPage(
   return fitToSize(maxBytes, {
     caps: { items: page.items, warnings: MAX_WARNINGS },
     reductions: [
+      // Items give way first, down to a quarter of the page, and only then the warnings.
       { shrink: 'items', to: Math.ceil(page.items / 4) },
       { shrink: 'warnings', to: MIN_WARNINGS },
       { shrink: 'items', to: 1 },

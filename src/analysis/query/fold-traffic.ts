@@ -1,11 +1,14 @@
-/** Lists each fold of the messages between replicas as its first record. */
+/**
+ * Shortens a listing of the messages that replicas send each other. A *fold* is a group of similar messages (see
+ * `replicaTrafficOf`). Only its first record is listed, with a note on the rest.
+ */
 
 import type { LoadedTable } from '#telemetry/table/load-table';
 import { describeFold, replicaTrafficOf } from '#telemetry/table/replica-traffic';
 
 /**
- * @param rows in the order of the answer
- * @returns those that are listed, and what each of them stands for if that is more than itself
+ * @param rows the matching rows of the table, in the order of the answer
+ * @returns the rows to list, and a note for each row that stands for several
  */
 export function foldTraffic(
   loaded: LoadedTable,

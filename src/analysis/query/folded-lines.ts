@@ -1,4 +1,10 @@
-/** Lists records as short lines. Those with the same node, level and text are one line, wherever in a file they are. */
+/**
+ * The `lines` format of `query_logs`: lists records as short lines. Records of one file with the same node, level and
+ * text are *folded* into one line with a count, even if they are not adjacent.
+ *
+ * A *row* is a record's index in the table. A *form* is the records that differ only in their *slots*, or variable
+ * parts, whose values the table stores. A *shape* is a hash of a text without its variable words.
+ */
 
 import { sumBy } from '#common/counting';
 import { formatTime } from '#common/iso';
@@ -34,7 +40,7 @@ export interface FoldOptions {
   /** The fields to show in place of the text. */
   fields: readonly string[] | undefined;
   search: TextSearch | undefined;
-  /** By row, the messages between replicas that it stands for. */
+  /** By row, a note on the messages between replicas that the row stands for. */
   notes?: ReadonlyMap<number, string> | undefined;
 }
 
@@ -56,15 +62,21 @@ export async function foldRows(
   };
 }
 
-/** Finds the first lines of an answer, and counts their repeats. The table's values spare it the text of most records. */
+/**
+ * Finds the first lines of an answer, and counts their repeats. Most records are compared by their slots' values in the
+ * table, so their text need not be read.
+ */
 class Folder {
   readonly folds: Fold[] = [];
   readonly #access: FieldAccess;
   readonly #options: FoldOptions;
   readonly #byText = new HashMap<Fold>();
-  /** By form, stream and the values that are shown. False for those that belong to no line of the page. */
+  /** Folds by form, stream and shown values. False for records that belong to no line of the page. */
   readonly #byValues = new HashMap<Fold | false>();
-  /** What a repeat has in common with one of the lines: the shape of its message, and each value that it shows. */
+  /**
+   * The message shapes and the values in the lines so far. Once the page is full, a record with another shape or value
+   * cannot be a repeat, and is skipped unread.
+   */
   readonly #shapes = new Set<number>();
   readonly #values = new Set<number>();
   readonly #shapeOfForm: (number | undefined)[] = [];
@@ -105,7 +117,7 @@ class Folder {
     return this.#byValues.get(hash) ?? this.#byValues.add(hash, this.#foldByText(row));
   }
 
-  /** The values of a row's form that its line shows. Undefined if they do not determine the line. */
+  /** The slots of a row's form that its line shows. Undefined if their values do not determine the line. */
   #shownValues(row: number): Dependency[] | undefined {
     const { isScanned, isPlainJson, slots } = this.#access.loaded.table.formOf(row);
     if (!isScanned || !isPlainJson) return this.#access.dependencies(row, ({ event }) => recordBody(event));

@@ -1,4 +1,7 @@
-/** The three kinds of page that a query gives for its matching rows: records, folded lines and groups. */
+/**
+ * Builds the three kinds of page that `query_logs` returns: records, lines with their repeats counted, and groups. A
+ * *row* is a log record's index in the table.
+ */
 
 import { sumBy } from '#common/counting';
 import { counted } from '#common/plural';
@@ -13,7 +16,7 @@ import { fieldsRow, hiddenMatches, recordRow } from './record-row.ts';
 
 export const NO_PAGE: Page = { items: 0, what: '', show: () => ({}), countAfter: () => 0 };
 
-/** Sorts rows by time. One without a time stays behind the row before it. */
+/** Sorts rows by time. A row without a time stays behind the row before it. */
 export function sortByTime(table: Table, rows: number[]): void {
   const order = rows.some((row) => Number.isNaN(table.timeOf(row))) ? filledTimes(table) : table.time;
   const { line } = table;
@@ -80,7 +83,7 @@ export async function linesPage(
   };
 }
 
-/** @param rows the groups from `offset` on, of `total` */
+/** @param rows the groups of this page, which starts at `offset` among `total` groups */
 export function groupsPage(rows: readonly GroupRow[], offset: number, total: number): Page {
   const hint = `The result has only ${counted(total, 'group')}; omit "cursor" to start over.`;
   return {

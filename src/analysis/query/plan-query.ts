@@ -1,4 +1,8 @@
-/** `query_logs`: selects rows of a table, and lists, folds or counts them. */
+/**
+ * The steps of `query_logs`: checks the arguments, selects the matching rows of the *table* (one row for each log
+ * record), and lists or counts them. A query that runs out of time covers only a *part*, or range of rows, and its
+ * cursor continues with the next part.
+ */
 
 import { DEFAULT_MAX_BYTES, withoutDefaults } from '#common/arguments';
 import { counted } from '#common/plural';
@@ -40,7 +44,7 @@ interface Query {
 interface Selection {
   tests: NamedTest[];
   rows: number[];
-  /** The row before which the query ended. */
+  /** The first row that was not tested. */
   endRow: number;
   groups: RecordGroups | undefined;
   summary: FieldSummary | undefined;
@@ -100,7 +104,7 @@ async function parseQuery(
       'query_logs: "fields" selects parts of records, but "group_by" and "stats" return no records; leave one out, or use group_by "field:NAME"',
     );
   const requested = parseRequestedRange(args.since, args.until, timezone);
-  // A cursor carries what a relative range stood for, so that all pages have the same.
+  // A cursor carries the absolute times of a relative range, so that all pages cover the same period.
   const { position, range } =
     args.cursor === undefined ? { position: undefined, range: undefined } : splitCursor(args.cursor);
   const asLines = (args.format ?? defaultFormat) === 'lines';
@@ -175,7 +179,7 @@ async function queryRecords(access: FieldAccess, source: QuerySource, query: Que
       : 'Nothing matches in this part of the input.';
   }
   const page = answer.hint === undefined ? await pageOf(access, query, selection, answer) : NO_PAGE;
-  // The pages of a part stay those of that part, however far a later call reads.
+  // Pin the part's end in the cursor, so that its later pages cover the same rows even if a later call reads more.
   const part = { firstRow: cursor.firstRow, endRow: isLate || loaded.isUnfinished ? endRow : cursor.endRow };
   return fitPage(answer, page, {
     maxBytes,
@@ -204,7 +208,7 @@ async function select(
   return { tests, rows, endRow: part.first + done, groups, summary };
 }
 
-/** The page of a selection. What else there is to say about its fields is added to the answer. */
+/** Builds the page of a selection. Statistics, hints and warnings about fields are added to `answer`. */
 async function pageOf(
   access: FieldAccess,
   query: Query,
@@ -241,7 +245,7 @@ async function pageOf(
   sortByTime(access.loaded.table, rows);
   const { search } = filters;
   const onMasked = search && { ...search, test: (line: string): boolean => search.test(access.mask(line)) };
-  // Who asks for certain messages, or for their values, gets each.
+  // A query for certain messages or fields gets every record, without folding the messages between replicas.
   const isSpecific = (search ?? filters.template ?? fields) !== undefined || filters.where.size > 0;
   const { listed, notes } = isSpecific
     ? { listed: rows, notes: undefined }

@@ -1,4 +1,7 @@
-/** The table that a query asks about: that of some paths, or of the files of an earlier analysis as they are now. */
+/**
+ * Decides which files a query reads: the given `paths`, or the files of an earlier `analyze_logs` call, named by
+ * `analysis_id`, as they are now.
+ */
 
 import { UserError } from '#common/user-error';
 import { fileVersions } from '#formats/logs/file-versions';
@@ -48,7 +51,7 @@ export async function querySource(
   const { request } = source;
   return {
     ...source,
-    // The analysis has not warned about another expression.
+    // With a new `node_from`, the warnings of the analysis do not cover this query.
     isAnalyzed: source.isAnalyzed && args.node_from === undefined,
     request: {
       ...request,

@@ -1,3 +1,5 @@
+/** The entry point of `query_logs`: plans the query, loads the table of log records, and answers from it. */
+
 import { type TableContext, withTable } from '#telemetry/with-table';
 import type { QueryAnswer } from './answer-schema.ts';
 import type { QueryArguments } from './arguments.ts';

@@ -1,4 +1,7 @@
-/** What a query reads, and what its answer says about that before any record. */
+/**
+ * The input of a query, and the notices and warnings that its answer gives about that input. An *analysis* is an
+ * earlier `analyze_logs` call whose files the query reads.
+ */
 
 import type { LogFile } from '#formats/logs/event';
 import type { RequestedRange, TimeRange } from '#formats/logs/times/parse-time';
@@ -33,8 +36,8 @@ export function describeInput(
 }
 
 /**
- * A range as absolute times. A time of day takes its date from the table.
- * @throws UserError if it needs a date and the logs have no times, or if the range is empty
+ * Resolves a range to absolute times. A time of day takes its date from the logs.
+ * @throws UserError if the range needs a date and the logs have no times, or if the range is empty
  */
 export function rangeInTable(
   requested: RequestedRange,

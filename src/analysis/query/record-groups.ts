@@ -1,4 +1,8 @@
-/** Counts rows by group. */
+/**
+ * The `group_by` argument of `query_logs`: counts log records (*rows* of the table) by a key. A *template* is a message
+ * with `<*>` for its variable parts. A *kind* is the records with the same template, level, HTTP failure status and
+ * cause.
+ */
 
 import { formatTime } from '#common/iso';
 import { unknownValue } from '#common/nearest-name';
@@ -48,14 +52,14 @@ type Key = string | number | Kind;
 interface RecordGroup {
   key: Key;
   count: number;
-  /** Its earliest row. */
+  /** The group's earliest row. */
   first: number;
   /** Infinite while no record had a time. */
   startMs: number;
   endMs: number;
-  /** Those of the summarized field. */
+  /** The group's values of the field named by `stats`. */
   values: number[];
-  /** Kept for a kind only. */
+  /** The group's rows. Kept only when grouping by kind, to count their words. */
   rows: number[];
 }
 
@@ -69,6 +73,7 @@ const NO_KEY = {
   time: '(no time)',
   field: '(no value)',
 };
+/** Bounds the memory that grouping by a field such as a request id takes. */
 export const MAX_GROUPS = 100_000;
 
 export class RecordGroups {

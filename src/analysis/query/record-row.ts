@@ -1,3 +1,8 @@
+/**
+ * Turns a log record into a row of a `query_logs` answer: its place, time, node and level, and its masked text or
+ * fields. An *envelope* is what a container runtime or log shipper wraps around the program's own line.
+ */
+
 import { formatTime } from '#common/iso';
 import { cleanText } from '#common/safety/clean-text';
 import { maskSecrets } from '#common/safety/mask-secrets';
@@ -77,7 +82,10 @@ function excerpt(line: string, search: TextSearch): string {
   return truncateText(start > 0 ? `…${safe.slice(start)}` : safe, MAX_QUOTE_CHARS);
 }
 
-/** Always a verbatim part of the line. A long line loses its envelope and its header, which the row's time, node and level repeat. */
+/**
+ * Quotes a verbatim part of a record's line. A long line loses its envelope and its header, which the row's time, node
+ * and level repeat.
+ */
 export function quoteRecordText(event: LogEvent): string {
   const { message, envelope } = event;
   const recordText =

@@ -1,4 +1,4 @@
-/** Refers queries for logs to the tools of spans and metrics. */
+/** Messages for a log query whose paths hold spans or metrics. They name the tool that reads those files. */
 
 import { plural } from '#common/plural';
 import { listAndCount } from '#common/shorten';

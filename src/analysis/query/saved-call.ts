@@ -1,4 +1,7 @@
-/** The calls of analyses in the cache, by which an `analysis_id` works in another process. */
+/**
+ * Saves the arguments of an `analyze_logs` call in the cache on disk, so that its `analysis_id` works in another
+ * process.
+ */
 
 import { z } from 'zod';
 import { readCached, writeCached } from '#common/cache/cache';
@@ -6,7 +9,7 @@ import { parseJson } from '#common/json';
 import { dateOrderParam, nodeFromParam } from '#formats/logs/arguments';
 
 const savedCall = z.object({
-  /** The arguments, with absolute paths and times. One that can hold text from the logs must be left out. */
+  /** The arguments, with absolute paths and times. Any argument that can hold log text must be left out. */
   request: z.looseObject({
     paths: z.array(z.string()),
     baseline_paths: z.array(z.string()).optional(),

@@ -1,3 +1,8 @@
+/**
+ * The `template` filter of `query_logs`. A *template* is a message with `<*>` for its variable parts. Where possible it
+ * is tested once for each *form*, the records that differ only in their variable parts.
+ */
+
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { matchesParts } from '#common/text-search';
 import { templatesOf } from '#telemetry/table/kinds';
@@ -5,8 +10,9 @@ import type { TableAccess } from '#telemetry/table/table-access';
 import { ByteSearch } from './byte-search.ts';
 import { maskPart } from './masked-part.ts';
 
-/** A token of `shapeOf`, and a list of those that it counts as one wildcard. */
+/** A word, as `shapeOf` splits a text. */
 const TOKEN = /[\w.\u0080-\uffff-]+/g;
+/** A list of variable words, each replaced by `\0`. Like `shapeOf`, this counts the list as one wildcard. */
 const HOLES = /\0(?:(?:[:,/]+|, )\0)*/g;
 
 /**
@@ -27,7 +33,7 @@ export function matchTemplate(access: TableAccess, template: string): (row: numb
   const byForm: (boolean | undefined)[] = new Array(loaded.table.forms.length);
   return (row) => {
     const { id, message, members, isOverflow } = loaded.table.formOf(row);
-    // A message that matches without its variable tokens does so whatever they are.
+    // If the message matches with its variable words blanked out, every record of the form matches.
     byForm[id] ??= matches(
       members !== undefined || isOverflow
         ? (templatesOf(loaded)[id] ?? '')

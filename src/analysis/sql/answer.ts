@@ -1,4 +1,7 @@
-/** Fits the rows of a query, or the description of the tables, into `max_bytes`. */
+/**
+ * Builds the answer of `query_sql` within `max_bytes`: the rows of a query, or a description of the tables. An
+ * *attribute* is a key in a table's JSON column `attrs`.
+ */
 
 import { sumBy } from '#common/counting';
 import type { Omission, OmissionList } from '#common/omission';

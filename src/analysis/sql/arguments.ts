@@ -1,3 +1,5 @@
+/** The arguments of `query_sql`. Those that select the input are shared with `query_logs`. */
+
 import { z } from 'zod';
 import { maxBytesParam } from '#common/arguments';
 import { flag } from '#common/flags';

@@ -1,3 +1,8 @@
+/**
+ * The entry point of `query_sql`. It loads the *parts* (tables and costly columns) that the query needs into a
+ * temporary SQLite database, and runs the query in a thread that can be stopped.
+ */
+
 import { withoutDefaults } from '#common/arguments';
 import { MIB } from '#common/quantity';
 import { ignoreUserError, UserError } from '#common/user-error';
@@ -36,7 +41,7 @@ export async function querySql(args: SqlArguments, context: SqlContext): Promise
   const requested = parseRequestedRange(args.since, args.until, timezone);
   const load = (parts: readonly LoadPart[]): Promise<LoadedDatabase> =>
     withTable(source.request, context, (loaded) => {
-      // A count over some of the files would pass for that of all.
+      // A count over only some of the files would be mistaken for the total.
       if (loaded.isUnfinished || loaded.inputs.isLate)
         throw new UserError(
           'The files could not be read within the time budget. Repeat the call to read on, or pass fewer files.',

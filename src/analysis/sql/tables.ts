@@ -1,3 +1,8 @@
+/**
+ * The schema of `query_sql`. In each table, `time` is ISO text, `ms` is the same time in milliseconds, and `attrs` is a
+ * JSON object with all further attributes.
+ */
+
 /** The tables that queries see, and their columns in order. */
 export const TABLES = {
   logs: 'time ms service node level component message template trace_id file line attrs'.split(' '),

@@ -1,4 +1,8 @@
-/** Which texts are numbers in SQL. */
+/**
+ * Decides which attribute values count as numbers in `query_sql`. A *measure* is an attribute whose text values, such
+ * as `12ms` or `1.50`, are read as numbers. A *label*, such as a version or an id, stays text although it looks
+ * numeric.
+ */
 
 import type { Quantity } from '#common/quantity';
 import { toQuantity } from '../query/field-conditions.ts';
@@ -28,7 +32,7 @@ function measureOf(text: string): Quantity | undefined {
 }
 
 const LABEL_NAME = /version|release|revision|(?:^|[._-])(?:v|ver|rev|build|tag|id)$|[a-z]I[Dd]$|Version/;
-/** An attribute with more values than this is no list of versions. */
+/** An attribute with more distinct decimals than this is not taken for a list of versions. */
 const MAX_LABELS = 20;
 const MAX_KEYS = 10_000;
 
@@ -36,7 +40,7 @@ interface Seen {
   measured: number;
   others: number;
   unit: Quantity['unit'];
-  /** Its first decimals without a unit, as written. */
+  /** The attribute's first decimals without a unit, as written. */
   readonly decimals: Set<string>;
 }
 
@@ -55,6 +59,10 @@ export class MeasureFinder {
     if (quantity?.unit === '' && seen.decimals.size <= MAX_LABELS) seen.decimals.add(String(value));
   }
 
+  /**
+   * The attributes that are measures. At least a third of their text values must be numeric, which allows for
+   * placeholders such as `-`.
+   */
   measures(): Measures {
     return Object.fromEntries(
       [...this.#seen].flatMap(([key, { measured, others, unit, decimals }]) =>

@@ -1,3 +1,9 @@
+/**
+ * Finds what is unusual in one trace: where errors began, slow or missing spans, spans outside their parent's time,
+ * retries, N+1 calls and fan-outs. The *critical path* is the chain of spans that the trace waited for. `UsualWork` has
+ * the typical times of each operation over all traces.
+ */
+
 import { firstOfEach, maxBy } from '#common/collections';
 import { highestFirst, sumBy } from '#common/counting';
 import { duration } from '#common/format-numbers';
@@ -22,7 +28,9 @@ const MAX_IDS = 5;
 const MAX_PER_TYPE = 4;
 /** Shorter delays are not reported. */
 const MIN_SLOW_US = 5000;
+/** The fewest sequential calls of one operation, not counting retries, that are reported as N+1 calls. */
 const MIN_REPEATS = 5;
+/** The fewest parallel calls of one operation that are reported as a fan-out. A few parallel calls are normal. */
 const MIN_FAN_OUT = 10;
 
 /** The anomalies of a trace, most severe first. */
@@ -48,6 +56,7 @@ export function anomalyScore(anomalies: readonly TraceAnomaly[], slowdown: numbe
   const weight = { high: 0.5, medium: 0.2, low: 0.05 };
   let normal = 1;
   for (const { severity } of anomalies) normal *= 1 - weight[severity];
+  // Without any anomaly, twice the median scores 0.25, and 8 times the median scores 0.5.
   normal *= 1 / (1 + Math.max(0, Math.log2(Math.max(1, slowdown)) / 3));
   return Math.round((1 - normal) * 100) / 100;
 }
@@ -60,7 +69,10 @@ function locate(nodes: readonly SpanNode[]): Pick<TraceAnomaly, 'span_ids' | 'se
 
 const nameOf = ({ span }: SpanNode): string => `${span.service} ${span.operation}`;
 
-/** Errors of spans that pass on none from a child, grouped by operation and message. Propagated errors are only counted. */
+/**
+ * The errors that began in a span and not in its child, grouped by operation and message. Propagated errors are only
+ * counted.
+ */
 function errorOrigins(tree: TraceTree): TraceAnomaly[] {
   const failed = tree.nodes.filter(({ span }) => span.error);
   const origins = failed.filter((node) => !passesErrorOn(node));
@@ -88,7 +100,7 @@ function errorOrigins(tree: TraceTree): TraceAnomaly[] {
   });
 }
 
-/** The spans that failed in an unbroken line above some others. */
+/** The ancestors to which the errors of `nodes` propagated. */
 function failedAbove(nodes: readonly SpanNode[]): Set<SpanNode> {
   const above = new Set<SpanNode>();
   for (const first of nodes)
@@ -101,7 +113,10 @@ function failedAbove(nodes: readonly SpanNode[]): Set<SpanNode> {
   return above;
 }
 
-/** The spans with a twentieth of the critical path or more whose own time is above the usual, longest first. */
+/**
+ * The spans that take at least 5% of the critical path and whose own time is above the usual, longest first. A span
+ * with over a quarter of the path has high severity.
+ */
 function slowSpans(usual: UsualWork, path: readonly PathSection[]): TraceAnomaly[] {
   const totalUs = sumBy(path, durationUs);
   const long = [...criticalTimes(path)].filter(([, us]) => us >= Math.max(totalUs * 0.05, MIN_SLOW_US));
@@ -189,7 +204,7 @@ function outsideParent(node: SpanNode): TraceAnomaly | undefined {
 function repeatedCalls(parent: SpanNode): TraceAnomaly[] {
   if (parent.children.length < 2) return [];
   return [...Map.groupBy(parent.children, nameOf).values()].flatMap(
-    // An agent calls a model and the same tools many times. Its repeats are judged by their input and result.
+    // An AI agent normally repeats its model and tool calls. `AgentSurvey` judges those by input and result.
     (calls) => (calls.length < 2 || calls[0]?.span.step ? [] : classifyRepeats(parent, calls)),
   );
 }
@@ -219,6 +234,7 @@ function classifyRepeats(parent: SpanNode, calls: readonly SpanNode[]): TraceAno
   if (order === 'sequential')
     found.push({
       type: 'n-plus-1',
+      // Twenty or more sequential calls are worth batching more urgently than five.
       severity: calls.length >= 4 * MIN_REPEATS ? 'medium' : 'low',
       ...place,
       summary: `${repeats} sequentially`,
@@ -235,7 +251,7 @@ function classifyRepeats(parent: SpanNode, calls: readonly SpanNode[]): TraceAno
   return found;
 }
 
-/** Groups the calls of one operation, each with those that follow directly on its failure. */
+/** Groups the calls of one operation into tasks. A call that follows a failed call is a retry in the same task. */
 function groupAttempts(calls: readonly SpanNode[]): SpanNode[][] {
   const tasks: SpanNode[][] = [];
   for (const [i, call] of calls.entries()) {

@@ -1,4 +1,8 @@
-/** The answer of `reconstruct_trace`. */
+/**
+ * The schema of the answer of `reconstruct_trace`. The *critical path* is the chain of spans that a trace waited for,
+ * and *flows* are the messages between services over all traces. `causality` describes logs with vector clocks, in
+ * which an *execution* is one run of the system.
+ */
 
 import { z } from 'zod';
 import {
@@ -43,7 +47,7 @@ const trace = z.object({
   span_count: number,
   orphans: number,
   ...secondary({
-    /** The start on the scale of `critical_path`. */
+    /** The trace's start in microseconds, on the same scale as the times in `critical_path`. */
     start_us: optionalNumber,
     adjusted_skew: rows({ service: string, skew_ms: number }),
   }),
@@ -93,9 +97,12 @@ const trace = z.object({
   bottlenecks: table({
     ...work,
     critical_ms: number,
-    /** Its share of the critical path, 0..1. */
+    /** The operation's share of the critical path, 0..1. */
     share: number,
-    /** How much sooner the trace would end if it took no time. Less than `critical_ms` beside parallel work. */
+    /**
+     * How much sooner the trace would end if the operation took no time. Less than `critical_ms` if other work runs in
+     * parallel.
+     */
     saves_ms: number,
   }),
   anomalies: table({
@@ -109,7 +116,7 @@ const trace = z.object({
 });
 
 const flows = z.object({
-  /** Those that the receiver recorded. */
+  /** The number of messages that a receiver recorded. */
   messages: number,
   edges: table({
     from: string,

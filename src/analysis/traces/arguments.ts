@@ -1,3 +1,7 @@
+/**
+ * The arguments of `reconstruct_trace`. `.register(flag, …)` adds what the command line needs to offer one as a flag.
+ */
+
 import { z } from 'zod';
 import { maxBytesParam } from '#common/arguments';
 import { flag } from '#common/flags';

@@ -1,3 +1,8 @@
+/**
+ * Measures *clock skew*, the offset between the clocks of two services, from the times of their spans. Each call bounds
+ * the offset, since an effect cannot precede its cause. Only skew that these bounds prove is reported or corrected.
+ */
+
 import { grouped } from '#common/format-numbers';
 import { roundingOf, roundingOfEnd } from '#telemetry/spans/precision';
 import { callerOf, durationUs, isAsyncChild, type SpanNode, type TraceTree } from '#telemetry/spans/tree';
@@ -5,7 +10,10 @@ import type { SkewRow } from './answer-schema.ts';
 
 /** Smaller offsets are measurement noise. */
 export const TOLERANCE_US = 1000;
-/** A client's span may end a little early: with the SDK for Node.js, a server's span began 3 ms after it, on one clock. */
+/**
+ * Allows for client spans that end early. With the Node.js SDK, a server's span can start 3 ms after its client's span
+ * ends, on the same clock.
+ */
 const EARLY_END_US = 10_000;
 
 /** How far one clock is ahead of another at least and at most, in microseconds. Infinite where nothing is known. */
@@ -15,11 +23,11 @@ interface OffsetBounds {
 }
 
 /**
- * What cause and effect prove about the clock of a span against that of its parent, allowing for rounded times.
+ * The bounds that causality sets on the offset of a span's clock from its parent's, allowing for rounded times.
  *
- * A child starts after its parent does. A consumer may already be polling then, so it only ends after that. A server
- * starts before its client has a successful answer. Nothing else is certain: any other child may wait in a queue, and
- * any child may go on working after its parent has ended.
+ * A child starts after its parent starts. A consumer may already be polling by then, so only its end must come later. A
+ * server starts before its client has a successful answer. Nothing else is certain: any other child may wait in a
+ * queue, and any child may go on working after its parent has ended.
  */
 export function offsetBounds(node: SpanNode, parent: SpanNode): OffsetBounds {
   const [child, caller] = [node.span, parent.span];
@@ -62,10 +70,10 @@ export class SkewMeter {
   }
 }
 
-/** The upper bound is the estimate, since it is off only by the way of the quickest call to its callee. */
+/** The upper bound serves as the estimate, since its error is only the transit time of the quickest call. */
 function toSkewRow(key: string, { calls, low, high }: OffsetBounds & { calls: number }): SkewRow {
   const [caller = '', callee = ''] = key.split('\n');
-  // A queue between the two may explain a single late start, or several that no one offset fits.
+  // A queue between the services may explain one late start, or several late starts that no single offset fits.
   const hasLow = low > -Infinity && low <= high && (low <= 0 || calls > 1);
   const isProved = high < -TOLERANCE_US || (hasLow && low > TOLERANCE_US);
   return {
@@ -100,7 +108,7 @@ function toMs(us: number): number {
 const SUSPICIOUS_MS = 10;
 const SUSPICIOUS_CALLS = 3;
 
-/** A smaller skew does not change how a trace of that duration reads. */
+/** A skew below this share of a trace's duration does not change how the trace reads. */
 const SIGNIFICANT_SHARE = 0.05;
 
 /**

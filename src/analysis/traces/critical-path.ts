@@ -1,3 +1,9 @@
+/**
+ * Computes the *critical path* of a trace, the chain of spans that determined its duration, and the bottlenecks on that
+ * path. A *replay* recomputes the duration as if one operation took no time, to estimate what optimizing it would save.
+ * An *orphan* is a span whose parent is missing.
+ */
+
 import { increment, sumBy } from '#common/counting';
 import { durationUs, isAsyncChild, type SpanNode, type TraceTree } from '#telemetry/spans/tree';
 import type { Bottleneck } from './answer-schema.ts';

@@ -1,3 +1,8 @@
+/**
+ * Analyzes one trace: its spans, its *critical path* (the chain of spans that it waited for), bottlenecks and
+ * anomalies. Spans are also ranked by importance, or *weight*, so that a shortened answer keeps those that matter.
+ */
+
 import { tally } from '#common/collections';
 import { highestFirst, sumBy } from '#common/counting';
 import { quoteLine } from '#common/safety/quote-line';
@@ -55,7 +60,7 @@ export function traceRow(tree: TraceTree, anomalyScore: number): TraceRow {
 
 /** The full analysis of a trace, before it is truncated to fit the answer. */
 export interface DescribedTrace {
-  /** The ids of the spans that the problems of its agents point to. */
+  /** The ids of the spans at which AI agents in the trace had problems. */
   problemIds?: readonly string[];
   detail: TraceDetail;
   tree: TraceTree;
@@ -162,7 +167,10 @@ function skewByService(shifts: ReadonlyMap<SpanNode, number>): { service: string
   );
 }
 
-/** The importance of a span: its time on the critical path, anomalies, errors and closeness to the root. */
+/**
+ * The importance of a span: its time on the critical path, anomalies, errors and closeness to the root. A tenth of the
+ * critical path weighs 1, as does an anomaly. An error weighs 0.5, the root 2, and the root's children 0.5.
+ */
 function spanWeigher(
   path: readonly PathSection[],
   anomalies: readonly TraceAnomaly[],

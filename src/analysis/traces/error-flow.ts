@@ -1,4 +1,7 @@
-/** Whether the error of a failed span came from a failed child, or is its own. */
+/**
+ * Decides whether a failed span passed on the error of a failed child, or failed for a reason of its own. This is how
+ * the origin of an error is found. In the second case, the parent *survived* the child's failure.
+ */
 
 import { durationUs, isAsyncChild, type SpanNode } from '#telemetry/spans/tree';
 import { addsNothing, sharesText } from '../requests/error-messages.ts';
@@ -7,9 +10,9 @@ import { addsNothing, sharesText } from '../requests/error-messages.ts';
 const CLEAN_UP_US = 50_000;
 
 /**
- * Whether a span failed, and its parent went on and failed for a reason of its own, as after a cache miss. The trace
- * links the two failures if their messages share a text, or if the parent ends soon after the child. A parent with a
- * message of its own must also have no later call that succeeded.
+ * Whether a span failed, and its parent went on and later failed for another reason, as after a cache miss. The two
+ * failures count as linked if their messages share text, or if the parent ends soon after the child. An early end is
+ * not enough if the parent has a message of its own and made a later call that succeeded.
  */
 export function isSurvived(child: SpanNode): boolean {
   const { parent } = child;
@@ -19,7 +22,7 @@ export function isSurvived(child: SpanNode): boolean {
   const { message: ours = '' } = parent.span;
   const { message: theirs = '', service, operation } = child.span;
   if (sharesText(ours, theirs)) return false;
-  // A child whose clock is behind did not start before its parent.
+  // The child's clock may be behind, so assume that the child started no earlier than its parent.
   const endUs = Math.max(child.startUs, parent.startUs) + durationUs(child);
   if (parent.endUs - endUs > Math.max(CLEAN_UP_US, durationUs(parent) / 2)) return true;
   return lastSuccessUs(parent) >= endUs && !addsNothing(ours, `${service} ${operation}`);
@@ -32,7 +35,7 @@ export function passesErrorOn({ children }: SpanNode): boolean {
 
 const lastSuccesses = new WeakMap<SpanNode, number>();
 
-/** When the last child started that succeeded and that its parent waited for. */
+/** The start of the last successful child that the parent waited for. */
 function lastSuccessUs(parent: SpanNode): number {
   return lastSuccesses.getOrInsertComputed(
     parent,

@@ -1,6 +1,10 @@
 /**
- * Divides the count of each stratum of a reduced capture among its fetched spans. A trace with a rare span was likely
- * to be drawn, so all its spans stand for few (Horvitz and Thompson 1952), and failed traces do not distort the rest.
+ * Estimates how many real spans each fetched span stands for, when only a sample of traces was fetched from a backend.
+ * A *stratum* is one kind of span in one period, for which the backend gave the true count. That count is divided among
+ * the stratum's fetched spans.
+ *
+ * A trace with a rare span, such as a failure, was more likely to be fetched, so all its spans get a low weight
+ * (Horvitz and Thompson 1952). Failed traces then do not distort the other counts.
  */
 
 import { sumBy } from '#common/counting';
@@ -11,10 +15,12 @@ type Part = { count: number };
 
 export class ExampleWeights {
   readonly #strata = new Map<string, { total: number; part: Part }[]>();
-  /** Each with the counted spans of its trace. */
+  /** The spans whose stratum has no count. Each gets the mean weight of the counted spans of its trace. */
   readonly #uncounted: { part: Part; counted: Part[] }[] = [];
 
-  /** Takes the spans of a trace, and tells what each stands for. The counts are final after `finish`. */
+  /**
+   * Takes the spans of a trace, and returns a function that gives each span's weight. Weights are final after `finish`.
+   */
   add(spans: readonly Span[]): (span: Span) => Request['standsFor'] {
     let oneIn = Infinity;
     for (const { details } of spans) oneIn = Math.min(oneIn, details?.stratum?.count || Infinity);
@@ -33,7 +39,7 @@ export class ExampleWeights {
   finish(): void {
     for (const members of this.#strata.values()) {
       const sum = sumBy(members, ({ part }) => part.count);
-      // Each span is at least itself.
+      // Each span stands for itself, plus its share of the spans that were not fetched.
       for (const { total, part } of members)
         part.count = 1 + (Math.max(0, total - members.length) * part.count) / sum;
     }

@@ -1,3 +1,8 @@
+/**
+ * Shortens the structured answer of `reconstruct_trace` to `max_bytes`. Each list in the answer has a *weight*, which
+ * sets its share of the space.
+ */
+
 import { jsonBytes } from '#common/safety/safe-output';
 import { shareSpace, type WeightedList } from '#common/size/choose-rows';
 import { fitToSize, MAX_ANSWER_BYTES } from '#common/size/fit-to-size';
@@ -6,9 +11,10 @@ import type { Reconstruction } from './reconstruct-traces.ts';
 import { detailSpans, keySpans, listLogs } from './span-details.ts';
 
 const MAX_WARNINGS = 12;
-/** The parts of `max_bytes` for one service name, one log line and the attributes of one span. */
+/** One service name is listed for each `SERVICE_BYTES` of `max_bytes`, and one log line for each `LOG_BYTES`. */
 const SERVICE_BYTES = 600;
 const LOG_BYTES = 800;
+/** The share of `max_bytes` for the attributes of one span. */
 const ATTRIBUTE_SHARE = 1 / 16;
 const MIN_ATTRIBUTE_BYTES = 300;
 const LOG_LINES = 'log lines of the trace';

@@ -1,3 +1,8 @@
+/**
+ * Counts the *flows* of `reconstruct_trace`: the messages between services over all traces, with their latencies,
+ * loops, duplicates and reorderings. An *edge* is a pair of a sending and a receiving service.
+ */
+
 import { increment, sumBy } from '#common/counting';
 import { quantileOfSorted, sortedCopy } from '#common/statistics/quantile';
 import type { LoggedMessage } from '#telemetry/spans/readers/log-messages';

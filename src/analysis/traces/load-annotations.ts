@@ -1,3 +1,8 @@
+/**
+ * Loads what an answer shows only for a few spans: their *annotations* (attributes and events), and the log records
+ * that belong to them.
+ */
+
 import { maxBy } from '#common/collections';
 import { sumBy } from '#common/counting';
 import type { JsonObject } from '#common/json';
@@ -13,15 +18,15 @@ import type { TraceRecord } from '#telemetry/spans/span';
 import { normalizeId, type Span, type SpanSink } from '#telemetry/spans/span';
 import type { Reconstruction } from './reconstruct-traces.ts';
 
-/** Bounds the size of a page. */
+/** The most characters of annotations that are collected. This bounds the size of an HTML page. */
 const MAX_CHARS = 8_000_000;
 
 const DISCARD: SpanSink = { add: () => {}, open: () => 0, close: () => {} };
 
 /**
- * Reads the span files again for the attributes and events of a few spans, until it has them all. Which spans matter is
- * known only after the first pass, and keeping those of all spans would multiply its memory. Adds them to
- * `annotations`, and a warning to the answer if some were not reached.
+ * Reads the span files again for the attributes and events of a few spans, until all are found. Which spans matter is
+ * known only after the first pass, and keeping the annotations of all spans would multiply the memory used. Adds the
+ * results to `annotations`, and a warning to the answer if some spans were not reached.
  */
 export async function loadAnnotations(
   { loaded, annotations, answer }: Reconstruction,
@@ -143,8 +148,8 @@ function merge(known: Annotations, part: Annotations): Annotations {
 }
 
 /**
- * The log records of the traces of some spans, each with its span if it has one. That is the span whose id it has. If
- * spans were inferred from line order, service and time decide.
+ * The log records of the spans' traces, each with its span if there is one. A record with a span id is matched by that
+ * id. A record without one is matched by service and time to a span that was inferred from log lines.
  */
 export function matchLogRecords(
   spans: readonly Span[],

@@ -1,8 +1,11 @@
-/** The attributes of OpenTelemetry's conventions that a page of the usual size leaves out. */
+/**
+ * Picks out the OpenTelemetry attributes that add little, so that a text answer of the default size can leave them out.
+ * A span's *row* is the line that the answer already shows for it.
+ */
 
 import type { Attribute } from '#telemetry/spans/readers/span-annotations';
 
-/** SDKs set these on every span or process. They would take the room of the application's own, such as a tenant. */
+/** SDKs set these on every span or process. They would crowd out the application's own attributes, such as a tenant. */
 const BOILERPLATE = [
   'url.scheme',
   'http.scheme',
@@ -46,7 +49,10 @@ export function isBoilerplate([key]: Attribute): boolean {
   return isAmong(BOILERPLATE, key);
 }
 
-/** Drops the attributes of a call whose values its row or an earlier one has. A URL is compared without its scheme. */
+/**
+ * Drops each attribute of a call whose value is already in the row or in an earlier attribute. URLs are compared
+ * without their scheme.
+ */
 export function beyondRow(attributes: readonly Attribute[], row: string): Attribute[] {
   const told = new Set<string>();
   return attributes.filter(([key, value]) => {

@@ -1,3 +1,9 @@
+/**
+ * The core of `reconstruct_trace`: turns loaded spans into the full answer, which other files then shorten and render.
+ * A *suspect* is a service that is likely at fault, the *baseline* is traces of a healthy period, and *flows* are the
+ * messages between services.
+ */
+
 import { distinct, firstOfEach, maxBy } from '#common/collections';
 import { sumBy } from '#common/counting';
 import type { Omission } from '#common/omission';
@@ -44,7 +50,7 @@ export interface Reconstruction {
   describeListed(index: number): DescribedTrace | undefined;
 }
 
-/** Without a baseline, fewer traces give no suspects: their own anomalies say all that there is to say. */
+/** Without a baseline, suspects need at least this many traces. Fewer give nothing to compare. */
 export const MIN_TRACES = 3;
 /** The omission of the traces beyond `limit`. */
 export const UNLISTED_TRACES = 'further traces (raise "limit")';
@@ -210,8 +216,9 @@ function loadOmissions(
 }
 
 /**
- * Sorts traces by errors and by slowdown relative to others with the same root operation. The failed ones come
- * first, apart from the slowest of all. In both groups a few of each root operation and failure lead.
+ * Orders traces for the overview, by errors and by slowdown against traces with the same root operation. The top trace
+ * and the longest trace lead, followed by the failed traces, the unusually slow ones and the rest. Among the failed and
+ * the slow, one example of each root operation and failure comes first, then up to three, for variety.
  */
 function rank(summaries: readonly TraceSummary[]): TraceSummary[] {
   const sorted = summaries.toSorted(
@@ -231,9 +238,10 @@ function rank(summaries: readonly TraceSummary[]): TraceSummary[] {
   );
 }
 
-/** The score of a trace that took twice the median. Being the first of its kind gives no lesser one a place. */
+/** The `rankScore` of a trace that took twice the median. Traces below it are not moved up for variety. */
 const UNUSUAL_SCORE = 1 / 3;
 
+/** 1 for having errors, plus a third for each doubling of the median duration, up to 3. */
 function rankScore({ errors, slowdown }: TraceSummary): number {
   return (errors > 0 ? 1 : 0) + Math.min(3, Math.log2(Math.max(1, slowdown)) / 3);
 }
@@ -325,6 +333,10 @@ function nearestIds(wanted: string, ids: readonly string[]): string[] {
     .map(({ id }) => id);
 }
 
+/**
+ * The share of positions at which two ids agree, or 1 if one contains the other. For that, `a` needs 4 characters,
+ * since a shorter text occurs in many ids by chance.
+ */
 function similarity(a: string, b: string): number {
   if (a === '' || b === '') return 0;
   if (a.length >= 4 && (b.includes(a) || a.includes(b))) return 1;

@@ -1,3 +1,5 @@
+/** Keeps a bounded sample of a stream of numbers, so that percentiles over many spans take constant memory. */
+
 import { seededRandom } from '#common/random';
 
 const MAX_VALUES = 5000;

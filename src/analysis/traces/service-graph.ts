@@ -1,3 +1,8 @@
+/**
+ * Adds the *unanswered* calls, those without a receiving span, to the *flows* (the message counts between services).
+ * Without them, a service that is down would be missing from the service map.
+ */
+
 import type { Span } from '#telemetry/spans/span';
 import { callerOf, type SpanNode, type TraceTree } from '#telemetry/spans/tree';
 import type { Flows } from './answer-schema.ts';

@@ -1,4 +1,7 @@
-/** The attributes, events and log lines of the spans that explain one trace, as an answer shows them. */
+/**
+ * Selects the attributes, events and log lines that an answer shows for one trace. There is room only for those of the
+ * *key spans*, the few spans that explain the trace. A span's *resource* is the attributes of its process.
+ */
 
 import { firstOfEach } from '#common/collections';
 import { highestFirst } from '#common/counting';
@@ -18,13 +21,14 @@ import { beyondRow, isBoilerplate } from './minor-attributes.ts';
 const MAX_KEY_SPANS = 12;
 const MAX_ORIGINS = 4;
 const MAX_SLOW_SPANS = 3;
+/** A span counts as slow if it has this share of the trace's duration on the critical path. */
 const MIN_SLOW_SHARE = 0.1;
 const MAX_VALUE_CHARS = 200;
 
 /**
- * The spans that explain a trace, most important first: the problems of agents, the deepest failures,
- * those that spent the time, the root, those with anomalies, and other failures. Of spans that do the same with the
- * same result, one is taken.
+ * The spans that explain a trace, most important first: those where AI agents had problems, the deepest failures, the
+ * slowest spans, the root, spans with anomalies, and other failures. Of several spans with the same service, host,
+ * operation and result, only one is taken.
  */
 export function keySpans({ tree, path, detail, problemIds = [] }: DescribedTrace): SpanNode[] {
   const distinct = (nodes: readonly SpanNode[]): SpanNode[] =>
@@ -89,6 +93,7 @@ export function detailSpans(
       if (first === undefined || (seen.has(key) && first.attributes.length > 0)) return [];
       seen.add(key);
       const offset_ms = (first.timeUs - span.startUs) / 1000;
+      // Leave a tenth of the room for the event's name and time.
       const attributes = Object.fromEntries(fit(shorten(first.attributes), partBytes * 0.9));
       return [{ name: first.name, offset_ms, ...(group.length > 1 && { count: group.length }), attributes }];
     });
@@ -147,7 +152,7 @@ export function detailSpans(
   return { rows, omitted };
 }
 
-/** One short value for each key. A stack trace gives way to its summary. */
+/** One short value for each key. A stack trace is dropped if it has a summary under `KEY.frame`. */
 function shorten(attributes: readonly Attribute[]): Attribute[] {
   const byKey = Map.groupBy(
     attributes.filter(([key, value]) => value !== '' && !REDUNDANT.test(key)),

@@ -1,4 +1,8 @@
-/** Spans as requests, for the tests that they share with request lines. */
+/**
+ * Converts spans to `Request`s, so that the statistical tests for the request lines of logs also work on traces. A
+ * request is `rejected` if it got an HTTP 4xx or a similar gRPC code. A span *survived* a child's failure if it went on
+ * and failed for another reason.
+ */
 
 import type { Attribute } from '#telemetry/requests/attributes';
 import { isLongPoll } from '#telemetry/requests/long-polls';
@@ -23,7 +27,7 @@ const HTTP_OUTCOMES: ReadonlySet<unknown> = new Set([
 const ERROR_TYPE = /^(?:error|exception)\.(?:type|kind)$/;
 const POOL_WAIT = /pool.{0,20}(?:connect|acquire|checkout|borrow|wait)|(?:get|acquire)[ ._]?conn/i;
 
-/** An error belongs to the deepest span that it came from. Spans without a time are left out. */
+/** Converts a trace. An error is attributed to the span in which it began. Spans without a start time are left out. */
 export function traceOf(
   tree: TraceTree,
   operations: OperationTable,
@@ -69,7 +73,7 @@ export function traceOf(
       message: outcome === 'failed' ? errorOf(span, outcome, status) : undefined,
       isSurvived: parent?.isSurvived === true || isSurvived(node),
       status,
-      // A span that went on after its child had failed is more than a call to it.
+      // A span that went on after its child failed did work of its own, so it does not count as a call to that child.
       callee: span.kind !== 'client' && node.children.some(isSurvived) ? undefined : callee,
       isUnanswered: call?.unanswered === true,
       isPoolWait,
@@ -100,7 +104,9 @@ function attributeOf({ details }: Span, name: RegExp): Attribute | undefined {
   return details?.attributes.find((attribute) => name.test(attribute.name));
 }
 
-/** gRPC's code comes before the HTTP status, which is 200 also for a call that failed. */
+/**
+ * A span's gRPC code, else its HTTP status, else 0. gRPC comes first because its HTTP status is 200 even for a failure.
+ */
 export function statusOf(attributes: NamedValues = NONE): number {
   let http = 0;
   for (const { name, value } of attributes) {

@@ -1,4 +1,8 @@
-/** The tree of agents in some traces, with their tokens, and what went wrong with their calls. */
+/**
+ * Summarizes the AI agents in some traces: the tree of agents and subagents with their token counts, and the problems
+ * of their calls. A *step* is a span of an agent: a run, a model call, a tool call, or a *handoff* to another agent. A
+ * *digest* identifies a call's input and result. A *conversation* is a transcript or an MCP log.
+ */
 
 import type { z } from 'zod';
 import type { agentFields, RowOf } from '#common/answer-fields';
@@ -9,7 +13,7 @@ import { UNNAMED_SUBAGENT } from '#telemetry/spans/agents/step';
 import type { AgentStep, Span } from '#telemetry/spans/span';
 import { hasFailedChild, type SpanNode, type TraceTree } from '#telemetry/spans/tree';
 
-/** The worst first. `pending` is no problem if the run is still going on. */
+/** The types of problem, the worst first. `pending` is no problem if the run is still going on. */
 const TYPES = ['failed', 'repeated', 'no-result', 'failing-tool', 'pending'] as const;
 
 type AgentRow = RowOf<z.output<typeof agentFields.agents>>;
@@ -21,6 +25,7 @@ export interface AgentReport {
   problems: AgentProblem[];
 }
 
+/** The fewest identical calls that count as a loop. Two may just be a retry. */
 const MIN_REPEATS = 3;
 const MAX_DEPTH = 20;
 const NAME_CHARS = 80;
@@ -98,7 +103,10 @@ export class AgentSurvey {
     else if (span.error) this.#note('failing-tool', span);
   }
 
-  /** A call with a new input or result is progress, for its run and for the handoffs of the trace. */
+  /**
+   * Finds *streaks*: identical calls with no progress in between. A tool call with a new input or result is progress,
+   * and ends the streak of its run and that of the trace's handoffs.
+   */
   #findRepeats(calls: readonly { span: AgentSpan; run: number }[]): void {
     const HANDOFFS = -2;
     const seen = new Set<string>();
@@ -125,7 +133,7 @@ export class AgentSurvey {
     for (const run of [...streaks.keys()]) endStreak(run);
   }
 
-  /** Repeats give their longest streak, and other problems their total. */
+  /** Records a problem. The count of `repeated` is its longest streak, and that of other types is their total. */
   #note(type: AgentProblem['type'], first: AgentSpan, count = 1): void {
     const key = `${type}\n${toolKey(first)}`;
     const known = this.#found.get(key);
@@ -163,20 +171,23 @@ export class AgentSurvey {
   }
 }
 
-/** Whether a call with a new result was repeated until then. The repeats, and the pauses between them, were a wait for it. */
+/** Whether the streak repeated this call before its result changed. Such repeats are polling, not a loop. */
 function isPolled(call: AgentSpan, streak: ReadonlyMap<string, readonly AgentSpan[]> | undefined): boolean {
   const { name, inputDigest } = call.step;
   const isSameCall = ({ step }: AgentSpan): boolean => step.name === name && step.inputDigest === inputDigest;
   return streak?.values().some((alike) => alike.length > 1 && alike.slice(0, 1).some(isSameCall)) ?? false;
 }
 
-/** A tool call with the error of its execution, where that is a span of its own. */
+/** A tool call with the error of its execution, if the execution is a separate child span. */
 function withExecution(call: AgentSpan, { children }: SpanNode): AgentSpan {
   const failed = children.find(({ span }) => span.error && span.step?.isExecution);
   return failed ? { ...call, error: true, message: failed.span.message } : call;
 }
 
-/** A run may fail for a reason of its own after a tool did, so in a conversation only a failed model call explains it. */
+/**
+ * Whether a step's error came from a child. In a conversation, the child must have the same message, because a run may
+ * fail for its own reason after a tool has failed.
+ */
 function isPropagated(node: SpanNode): boolean {
   const { step, message } = node.span;
   return step?.isConversation

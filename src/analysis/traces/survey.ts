@@ -1,3 +1,8 @@
+/**
+ * Makes one pass over all loaded traces. It collects a summary of each for ranking, and the totals: the usual times of
+ * operations, clock skew, *flows* (messages between services) and AI agents.
+ */
+
 import { sumBy } from '#common/counting';
 import { median } from '#common/statistics/quantile';
 import type { TimeRange } from '#formats/logs/times/parse-time';
@@ -13,7 +18,7 @@ import { UsualWork } from './usual-work.ts';
 
 /** The properties of a trace that ranking uses. */
 export interface TraceSummary {
-  /** Its trace number in the store. */
+  /** The trace's number in the store. */
   number: number;
   /** The service and operation of its root span. */
   rootOperation: string;
@@ -25,7 +30,7 @@ export interface TraceSummary {
   errors: number;
   /** The service and operation of a span in which an error began, or empty. */
   failedOperation: string;
-  /** Whether it is a transcript or an MCP log, whose steps are not requests to compare. */
+  /** Whether the trace is an agent's transcript or an MCP log, whose steps are not requests to compare. */
   isConversation: boolean;
   /** Its duration divided by the median for its root operation. */
   slowdown: number;
@@ -41,7 +46,7 @@ export interface TraceSurvey {
   usual: UsualWork;
   skew: SkewRow[];
   flows: Flows | undefined;
-  /** Of the requested trace, if there is one. */
+  /** Covers only the requested trace if there is one, and otherwise all traces. */
   agents: AgentReport | undefined;
 }
 

@@ -1,4 +1,7 @@
-/** The suspects of `reconstruct_trace`: the loaded traces and log records, put to the one ranking. */
+/**
+ * Finds the *suspects* of `reconstruct_trace`, the services that are likely at fault. It converts traces and log
+ * records for `rankSuspects`, the ranking that all tools share. The *baseline* is traces of a healthy period.
+ */
 
 import type { Trace } from '#telemetry/requests/request';
 import { evenSample } from '#telemetry/requests/split';
@@ -31,8 +34,9 @@ export interface TraceSet {
 export const MAX_TESTED_SPANS = 250_000;
 const MAX_SUSPECTS = 8;
 const MAX_REASONS = 2;
+/** The harm, from 0 to 1, that the ranking assumes for a skewed clock. It is the same for any size of skew. */
 const SKEW_HARM = 0.4;
-/** If more clocks are off, none of them is the odd one. */
+/** If more services than this have skewed clocks, none stands out, and skew is not counted. */
 const MAX_SKEWED = 3;
 
 export function traceSuspects(
@@ -80,7 +84,7 @@ export function traceSuspects(
       line: 0,
     }),
   );
-  // A sample of the traces shows no absence.
+  // A node that is absent from a sample of the traces is not necessarily silent.
   const silent = input.spans > MAX_TESTED_SPANS ? [] : findSilentNodes(survey);
   const rows = [
     ...requestTable(survey, lines),

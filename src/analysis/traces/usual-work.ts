@@ -1,9 +1,15 @@
+/**
+ * Learns how long each operation usually takes over many traces, so that a slow span in one trace can be recognized. A
+ * span's *own time* is the part of its duration that its children do not cover.
+ */
+
 import { median, quantile } from '#common/statistics/quantile';
 import { durationUs, type SpanNode, selfUs, type TraceTree } from '#telemetry/spans/tree';
 import { Reservoir } from './reservoir.ts';
 
 /** Bounds memory if every span has a unique name. Further operations are ignored. */
 const MAX_OPERATIONS = 20_000;
+/** Fewer samples give no reliable median and deviation. */
 const MIN_SAMPLES = 10;
 /** Scales the median absolute deviation to the standard deviation of a normal distribution. */
 const MAD_TO_SIGMA = 1.4826;

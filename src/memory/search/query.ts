@@ -1,3 +1,8 @@
+/**
+ * Turns the text of a memory search into weighted words. A *phrasing* is the query or one of its alternative wordings,
+ * and a *stem* is a word without its ending. Rare words weigh more than common ones.
+ */
+
 import { once } from '#common/once';
 import { identifierParts, isStopWord, stem, stemAll, tokenize } from './words.ts';
 
@@ -11,6 +16,7 @@ const PART_WEIGHT = 0.5;
  * memories. The remaining, common words only affect the score of memories that a rarer word found.
  */
 const MAX_POSTINGS = 8_000;
+/** This many of the rarest words are always looked up, whatever `MAX_POSTINGS` says. */
 const MIN_WORDS = 3;
 
 export interface QueryWord {
@@ -136,7 +142,7 @@ fail error broken refuse reject
 
 const stemmedGroups = once(() => GROUPS.trim().split('\n').map(stemAll));
 
-/** The stems of all groups that have this one. Ranking weighs them less than the word itself. */
+/** The stems of all synonym groups that contain the stem `key`. Ranking weighs them less than the word itself. */
 export function synonyms(key: string): string[] {
   return stemmedGroups()
     .filter((group) => group.includes(key))

@@ -1,3 +1,8 @@
+/**
+ * Ranks the full-text matches of a memory search, and picks their snippets. BM25 is the relevance score of SQLite's
+ * index. A *phrasing* is the query or one of its alternative wordings, and a *stem* is a word without its ending.
+ */
+
 import { sumBy } from '#common/counting';
 import { truncateText } from '#common/shorten';
 import type { FullTextMatch } from '../store/search-index.ts';
@@ -10,7 +15,10 @@ const PAIR = 1;
 const SYNONYM = 0.7;
 /** A match is weak if it covers less than this weighted share of every phrasing. */
 const WEAK_SHARE = 0.34;
-/** A phrasing that has all the words of a symptom or an error of this length is no weak match, whatever else it has. */
+/**
+ * A match is never weak if a phrasing has all the words of one of the memory's symptoms or errors, and those are at
+ * least this many.
+ */
 const MIN_QUOTED_WORDS = 3;
 
 export interface RankedMemory {
@@ -70,7 +78,10 @@ export function rank(
   return ranked.sort((a, b) => b.value - a.value || b.seq - a.seq);
 }
 
-/** A pasted log line has a time and ids that no memory has, and such rare words would outweigh its message. */
+/**
+ * Whether a phrasing contains one of the lines. A pasted log line has a time and ids that no memory has, and by weight
+ * alone those rare words would make the match look weak.
+ */
 function quotesLineOf(lines: string, phrasing: readonly string[]): boolean {
   return lines
     .split(/\n| \| /)
@@ -92,6 +103,10 @@ const MONTH_MS = 30 * 86_400_000;
 /** Bounds of the metadata boost, so that it only reorders near ties. */
 const MIN_BOOST = 0.7;
 const MAX_BOOST = 1.3;
+/**
+ * How strongly each property moves the boost: importance by up to 30% either way, being new by up to 5%, and feedback
+ * by up to 15% either way. A refuted memory loses 15%.
+ */
 const IMPORTANCE = 0.6;
 const RECENCY = 0.05;
 const EFFECTIVENESS = 0.3;
@@ -126,6 +141,7 @@ export function bestSnippet(text: string, weights: ReadonlyMap<string, number>):
   let start = 0;
   let best = 0;
   for (const { at } of hits) {
+    // Start 20 characters before the word, for context.
     const from = at < 20 ? 0 : at - 20;
     const present = new Set(
       hits.filter((hit) => hit.at >= from && hit.at < from + SNIPPET_CHARS).map(({ key }) => key),

@@ -1,3 +1,8 @@
+/**
+ * Splits text into words and stems them as SQLite's full-text index does, so that the ranking of memories sees the same
+ * words as the index. To *fold* a word is to remove its case and accents.
+ */
+
 import { LRUCache } from 'lru-cache';
 import { stemmer } from 'stemmer';
 

@@ -1,4 +1,7 @@
-/** What sharing needs to know of git. It is read from `.git`, because git itself may not be installed. */
+/**
+ * Finds the git repository and branch of a folder, for sharing memories through git. They are read from `.git`, because
+ * git itself may not be installed.
+ */
 
 import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
@@ -6,7 +9,7 @@ import { dirname, join, resolve } from 'node:path';
 import { soleItem } from '#common/collections';
 
 interface Checkout {
-  /** The top folder; for a linked worktree, that of the main one. */
+  /** The top folder. For a linked worktree, the top folder of the main worktree. */
   repository: string;
   /** A hash of what is checked out. */
   branch: string;

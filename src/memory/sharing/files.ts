@@ -1,6 +1,9 @@
 /**
- * The files of `.dsdebug/memory`. Two branches that change different things must not change the same line, so a file
- * has no history, counter or time of change, and each feedback is an empty file whose name says all.
+ * Reads and formats the files of `.dsdebug/memory`, through which *memories* (stored notes from investigations) are
+ * shared in git. The format avoids merge conflicts: a file has no history, counter or time of change, and each piece of
+ * feedback is an empty file whose name holds its data.
+ *
+ * A *tombstone* is the file of a deleted memory. A memory's *claim* is the text that a refutation applies to.
  */
 
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
@@ -16,7 +19,7 @@ import { digest } from './checkout.ts';
 
 const MAX_FILES = 100_000;
 const MAX_FILE_BYTES = 4 * MIB;
-/** For the fields that have no limit of their own, together. */
+/** The limit on the total size of all fields other than the content, the fingerprint and the baseline. */
 const MAX_LIST_CHARS = 100_000;
 
 const FILE_NAME = /^(mem-[0-9a-f]{12})\.(?:json|(helped|misled)-(\d{1,14}))$/;
@@ -98,7 +101,8 @@ export function formatSharedFile(
   if (!record.is_json && record.content.includes('\n')) data.content = record.content.split('\n');
   // In a fault, `/app/login` is the text of a message, even if the project's folder is `/app`.
   const fields = Object.entries({ ...mapStrings(data, shorten, shorten), fault: data.fault });
-  // Git merges a refutation and a new text without a conflict, because they are on different lines.
+  // Git would silently merge a refutation with a new text, since they are on different lines. This hash of the refuted
+  // text reveals that.
   if (isRefuted(data)) fields.push(['refuted_text', claimDigest(Object.fromEntries(fields))]);
   return formatJson(
     Object.fromEntries(fields.filter(([, value]) => !Array.isArray(value) || value.length > 0)),

@@ -1,4 +1,8 @@
-/** Merges the user's unsynced edits into a shared memory whose file may have changed since. */
+/**
+ * A three-way merge of the user's unsynced edits (*ours*) into a shared memory whose file (*theirs*) may have changed
+ * since. A field's *base* is the value that the edit started from. `CLAIM` names the fields that state an explanation,
+ * and `JUDGMENT` those that confirm or refute it.
+ */
 
 import { isDeepStrictEqual } from 'node:util';
 import { firstOfEach } from '#common/collections';
@@ -9,21 +13,24 @@ import { BASES } from '../store/shared-files.ts';
 
 export interface Merged {
   record: NewRecord;
-  /** The edited fields that conflict with the other side's changes. They have the file's value, and the content has the user's. */
+  /**
+   * The edited fields that conflict with the file's changes. They keep the file's value, and the user's value is noted
+   * in the content.
+   */
   conflicts: string[];
 }
 
 /** An update only appends to these. */
 const APPENDED = new Set(['evidence', 'links', 'ruled_out']);
-/** The items of these lists work only together, so a mix of two lists is nobody's value. */
+/** The items of these lists work only together, so two versions are never mixed. */
 const INDIVISIBLE = new Set(['fault']);
 /** Values that a person cannot read. Linking the analysis again restores them. */
 const LEARNED = new Set(['fingerprint', 'baseline']);
 const CONFLICT = 'Conflicting edit';
 
 /**
- * @param edits see `editsOf`
- * @param history for edits that an earlier release stored without the values that they started from
+ * @param edits the user's unsynced edits, as JSON from `editsOf`
+ * @param history gives the former values, for edits that were stored without their bases
  */
 export function mergeEdits(
   file: NewRecord,
@@ -96,7 +103,7 @@ function formatValue(name: string, value: unknown): string {
   return Array.isArray(value) ? JSON.stringify(value) : String(value ?? 'none');
 }
 
-/** An edit that started from merged content has seen the file's. */
+/** The content without its notes on conflicts, so that an edit of merged content can be compared with the file. */
 function withoutConflicts(content: string): string {
   const data = parseJson(content);
   if (!isObject(data)) return content.split(`\n\n${CONFLICT} of `, 1)[0] ?? '';

@@ -1,4 +1,8 @@
-/** Keeps the database's copies of shared memories equal to the files of the current project. Never writes a file. */
+/**
+ * Keeps the database's copies of *shared* memories, those with a file in `.dsdebug/memory`, equal to the files of the
+ * current project. It never writes a file. A *stamp* is cheap file metadata that shows a change without reading, and a
+ * *tombstone* is the file of a deleted memory.
+ */
 
 import { lstatSync } from 'node:fs';
 import { join } from 'node:path';
@@ -45,7 +49,7 @@ import {
 } from './files.ts';
 import { mergeEdits } from './merge.ts';
 
-/** With more files than this, they are checked only when their folder changes, as it does whenever git writes one. */
+/** Above this many files, they are checked only when their folder changes, as it does whenever git writes one. */
 const ALWAYS_CHECKED = 1000;
 /** A folder that changed this recently may still be changing, within the resolution of its timestamp. */
 const SETTLE_MS = 2000;
@@ -134,7 +138,10 @@ export function scanProject(
   return { ...listing, problems };
 }
 
-/** Whether the user deleted a memory, and its tombstone has not been replaced on the branch that had it. */
+/**
+ * Whether a memory that the user deleted stays deleted. It comes back only if its tombstone was replaced on the branch
+ * that had the tombstone, as by a revert.
+ */
 function staysDeleted(
   db: Database,
   { id, root, branch }: Pick<FileEntry, 'id' | 'root' | 'branch'>,

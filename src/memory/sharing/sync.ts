@@ -1,4 +1,8 @@
-/** `dsdebug memory sync`: writes what the user changed to the files of a project. Reading them needs no command. */
+/**
+ * `dsdebug memory sync`: writes the user's new, edited and deleted *memories* (stored notes from investigations) to the
+ * project's `.dsdebug/memory`, to be shared through git. Reading those files needs no command. A *tombstone* is the
+ * file of a deleted memory.
+ */
 
 import { existsSync, mkdirSync, realpathSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -38,7 +42,9 @@ export interface SyncRequest {
   isDryRun: boolean;
 }
 
-/** `erased` is the user's copy of a memory that somebody else deleted. */
+/**
+ * One change of a sync. `erased` means that the user's copy of a memory was removed because somebody else deleted it.
+ */
 interface SyncChange {
   action: 'added' | 'updated' | 'feedback' | 'deleted' | 'erased';
   id: string;
@@ -113,7 +119,7 @@ function planSync(db: Database, project: Project, name: string, { ids }: SyncReq
     try {
       const text = isDue ? formatSharedFile(memory, root, isPrivate) : undefined;
       if (text !== undefined && !hasText(files.get(id), text)) {
-        // What others could not read is not written.
+        // This throws for a file that others could not read, so such a file is not written.
         parseSharedFile(text, id);
         problems.delete(id);
         const record = (db: Database): void => {
@@ -173,7 +179,7 @@ function planDeletions(
   const steps: SyncStep[] = [];
   for (const [id, path] of files) {
     const text = formatTombstone(id);
-    // A deletion is written once. Git takes it to other branches, and may take it back.
+    // A tombstone is written only once. Git carries it to other branches, and may revert it.
     if (sharingOf(db, id) === 'deleted' && tombstoneBranch(db, id, root) === undefined) {
       const record = (db: Database): void => noteTombstone(db, id, root, branch);
       const isChanged = hasOtherVersion(db, id, root, versionOf(path));
@@ -221,7 +227,7 @@ async function carryOut(steps: readonly SyncStep[], root: string): Promise<void>
         `cannot write ${file?.name} to ${join(root, '.dsdebug', 'memory')}: ${errorMessage(error)}. Fix that and sync again.`,
       );
     }
-    // Outside the project, so that its files are not scanned for each step.
+    // Run without project folders, so that their files are not scanned again for each step.
     if (record) await inProject({ baseFolder: root, roots: [] }, () => changeMemory(({ db }) => record(db)));
   }
 }

@@ -1,4 +1,7 @@
-/** The check of claims that have no volume. */
+/**
+ * Finds Kubernetes PersistentVolumeClaims that have no volume, since the pods that use them cannot start. See
+ * `ObjectProblem` in ../problem.ts for the depth and the certainty of a result.
+ */
 
 import { memoizeWeakly } from '#common/collections';
 import { listAndCount } from '#common/shorten';
@@ -21,7 +24,7 @@ const volumesByClass = memoizeWeakly((cluster: Cluster) =>
   Map.groupBy(cluster.all('PersistentVolume'), ({ spec }) => spec?.storageClassName ?? ''),
 );
 
-/** Says who has the volumes that a claim names or could use, if none is free. A released volume still has its claim. */
+/** If no volume that a claim names or could use is free, says which claims hold them. A released volume is not free. */
 function takenVolumes({ metadata, spec }: ApiObject, cluster: Cluster): string | undefined {
   const volumes = spec?.volumeName
     ? [cluster.get('PersistentVolume', undefined, spec.volumeName) ?? []].flat()
@@ -41,7 +44,7 @@ function takenVolumes({ metadata, spec }: ApiObject, cluster: Cluster): string |
   );
 }
 
-/** A claim without a volume. One that waits for its first consumer is bound once that is scheduled. */
+/** Reports a claim that is Pending or Lost. A claim that waits for its first pod to be scheduled is normal. */
 export const unboundClaim: Check = ({ cluster }) => {
   const claims = cluster
     .all('PersistentVolumeClaim')
@@ -52,7 +55,7 @@ export const unboundClaim: Check = ({ cluster }) => {
       : usesIn(cluster)
           .flat()
           .filter(({ kind }) => kind === 'PersistentVolumeClaim');
-  // A gated pod waits for its gate, whatever its claims do.
+  // A pod with a scheduling gate waits for that gate, whatever the state of its claims.
   const unstarted = cluster
     .all('Pod')
     .filter((pod) => isUnstarted(pod) && conditionOf(pod, 'PodScheduled')?.reason !== 'SchedulingGated');
@@ -70,18 +73,18 @@ export const unboundClaim: Check = ({ cluster }) => {
       ? event.reason === 'WaitForFirstConsumer' || event.reason === 'WaitForPodScheduled'
       : cluster.get('StorageClass', undefined, storageClass)?.volumeBindingMode === 'WaitForFirstConsumer';
     if (isWaiting && status?.phase === 'Pending' && !lacksClass) return [];
-    // A provisioner would create a volume, so the existing ones are not in its way.
+    // If a provisioner is at work, it would create a new volume, so taken volumes do not explain the wait.
     const taken = !event?.reason.includes('Provision') && takenVolumes(claim, cluster);
     const users = uses.flatMap(({ user, name: used }) =>
       used === name && user.metadata.namespace === namespace ? user : [],
     );
-    // A table does not show the claims of a pod, so only the names can link them.
+    // A `kubectl get` table does not show a pod's claims, so look for the workload's name in the claim's name.
     const waiting = unstarted.filter((pod) =>
       users.length > 0
         ? users.includes(pod)
         : !pod.spec?.nodeName && name.includes(cluster.ownerOf(pod).metadata.name),
     );
-    // Without a reason or a pod that waits for it, its class may be one that waits for a consumer.
+    // With no event and no waiting pod, the claim's storage class may simply bind on first use.
     const isUnexplained =
       !event && !lacksClass && !spec?.volumeName && status?.phase === 'Pending' && waiting.length === 0;
     const selecting = [claim, cluster.getIntended(claim.kind, namespace, name)].find(

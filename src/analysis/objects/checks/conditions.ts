@@ -1,4 +1,8 @@
-/** Checks of any kind of object, by the conventions of the API: its conditions, its generation and its events. */
+/**
+ * Checks that apply to any kind of Kubernetes object, including custom resources. They rely only on the API's
+ * conventions: status conditions, `observedGeneration` and events. An object's `form` is the output that it was read
+ * from: `api` (JSON or YAML), `describe`, `table` (`kubectl get`) or `events` alone.
+ */
 
 import { maxBy } from '#common/collections';
 import { type ApiObject, type Condition, timeOf } from '#formats/objects/api-object';
@@ -15,7 +19,7 @@ import {
 import { brief, type Check, clauses, type ObjectProblem, RECENT_MS } from '../problem.ts';
 import { ofWorkload } from './workloads.ts';
 
-/** The API does not mark the polarity of a condition, so its name has to. A type that fits neither is not judged. */
+/** The API does not say whether True is good or bad, so the condition's name decides. Other names are ignored. */
 const BAD_IF_TRUE =
   /^(?!No[A-Z]).{0,300}(?:Failed|Failing|Failure|Error|Degraded|Stalled|Conflicted|Invalid|Unavailable|Unhealthy|Not(?:Ready|Available|Healthy))$/;
 const BAD_IF_FALSE =
@@ -26,10 +30,10 @@ function conditionsOf({ status }: ApiObject): Condition[] {
   return [status, ...parents, ...listeners, ...ancestors].flatMap((part) => part?.conditions ?? []);
 }
 
-/** The condition by which an object says that it fails. `Ready` sums up the others, so it comes first. */
+/** The condition by which an object reports a failure. `Ready` is preferred, since it sums up the others. */
 function failureOf(object: ApiObject): Condition | undefined {
   const failures = conditionsOf(object).filter(({ type, status, reason }) => {
-    // Missing pods have their own check. For other kinds, not progressing is the normal state.
+    // `podsNotCreated` checks for missing pods. For kinds other than Deployment, Progressing=False is normal.
     if (object.kind === 'Deployment') return type === 'Progressing' && status === 'False';
     // An autoscaler rests while its target is scaled to zero.
     if (type === 'ReplicaFailure' || reason === 'ScalingDisabled') return false;
@@ -42,7 +46,7 @@ function failureOf(object: ApiObject): Condition | undefined {
   );
 }
 
-/** Says that a status was written for an earlier specification, if it was. */
+/** Says that an object's status was written for an earlier version of its spec. Undefined if the status is current. */
 function staleness(object: ApiObject, failure: Condition | undefined): string | undefined {
   const { generation = 0 } = object.metadata;
   const latest = maxBy([object.status, ...conditionsOf(object)], (part) => part?.observedGeneration ?? -1);
@@ -52,7 +56,10 @@ function staleness(object: ApiObject, failure: Condition | undefined): string | 
     : undefined;
 }
 
-/** An object that reports a failure, or whose controller has not seen its last change, unless its pods show more. */
+/**
+ * Reports an object with a failing condition, or whose controller has not seen its last change. The object is skipped
+ * if one of its pods is down, because the checks of pods give more detail.
+ */
 export const failedCondition: Check = ({ cluster, errors }) =>
   cluster.objects.flatMap((object): ObjectProblem | [] => {
     if (['Pod', 'Container', 'Node', 'Unit'].includes(object.kind) || isRetired(object)) return [];
@@ -62,7 +69,7 @@ export const failedCondition: Check = ({ cluster, errors }) =>
     const sinceMs = failed && (timeOf(failed.lastTransitionTime) ?? cluster.createdMs(object));
     const isOld = cluster.clock.nowMs - (sinceMs ?? Infinity) > RECENT_MS && cluster.pods.length > 0;
     const isOver = object.kind === 'Job' && (isOld || hasLaterSuccess(object, cluster));
-    // A failure that has lasted for long hardly explains the errors of today.
+    // A failure that began over an hour ago is unlikely to explain current errors.
     const isAside = isOld && (errors.length > 0 || object.kind === 'Deployment');
     const stillWorks = failed?.type === 'ScalingLimited' || conditionOf(object, 'Ready')?.status === 'True';
     const isDoubtful = stale || isAside || stillWorks || failed?.status === 'Unknown';
@@ -79,7 +86,10 @@ export const failedCondition: Check = ({ cluster, errors }) =>
     };
   });
 
-/** An autoscaler whose table lacks a metric. The table does not say why, or whether it scales by the others. */
+/**
+ * Reports an autoscaler whose table row shows `<unknown>` for a metric. This is weak evidence: the table gives no
+ * reason, and the other metrics may still work.
+ */
 export const unknownTargets: Check = ({ cluster }) =>
   cluster.all('HorizontalPodAutoscaler').flatMap((object): ObjectProblem | [] => {
     if (object.form !== 'table' || !object.status?.message?.includes('<unknown>')) return [];
@@ -93,12 +103,12 @@ export const unknownTargets: Check = ({ cluster }) =>
     };
   });
 
-/** A warning that was seen this shortly before the state was saved still goes on. */
+/** A warning last seen at most this long before the state was saved counts as ongoing. */
 const LASTING_MS = 300_000;
-/** The kinds whose status says whether they are healthy, so that their events need not. */
+/** The kinds whose health is judged by their status, and not by their events. */
 const WITH_STATUS = new Set(['Pod', 'Node', 'PersistentVolumeClaim', 'ReplicaSet', 'Job', ...WORKLOADS]);
 
-/** An object without a status that shows its health, whose last event is a recent warning. */
+/** Reports an object whose last event is a recent warning, if the object has no status that shows its health. */
 export const lastingWarning: Check = ({ cluster }) =>
   cluster.objects.flatMap((object): ObjectProblem | [] => {
     const { kind, form, status } = object;

@@ -1,4 +1,8 @@
-/** Checks of pods and their containers: waiting, crashing, evicted, not ready, or restarted. */
+/**
+ * Finds pods that cannot start, crash, were evicted, are not ready or have restarted. A Docker container (kind
+ * `Container`) is checked like a pod. A pod's `form` is the output that it was read from, such as a `kubectl get`
+ * table. See `ObjectProblem` in ../problem.ts for depths and for certainties such as `leftover`.
+ */
 
 import { distinct, maxBy } from '#common/collections';
 import { duration } from '#common/format-numbers';
@@ -38,7 +42,7 @@ import { rebootsOf } from './hosts.ts';
 
 type Finding = Pick<ObjectProblem, 'pattern' | 'text' | 'evidence'> & Partial<ObjectProblem>;
 
-/** Makes a check of each pod. */
+/** Makes a check that runs `inspect` on each pod, and fills in the fields that `inspect` leaves out. */
 export function ofPods(inspect: (pod: ApiObject, scene: Scene) => Finding | undefined): Check {
   return (scene) =>
     scene.cluster.pods.flatMap((pod): ObjectProblem | [] => {
@@ -65,7 +69,7 @@ export function isStarting(pod: ApiObject, cluster: Cluster): boolean {
   return (basis !== 'latest' || pod.form === 'table') && nowMs < (readyByMs(pod, cluster) ?? -Infinity);
 }
 
-/** The container that keeps a pod from being ready. Those behind a failing init container only wait for it. */
+/** The container that keeps a pod from being ready. Containers that only wait for an init container come last. */
 function blockerOf(pod: ApiObject): ContainerStatus | undefined {
   const { containerStatuses: main = [] } = pod.status ?? {};
   // The kubelet stops native sidecars after the main containers, so their exit codes then mean nothing.
@@ -82,7 +86,7 @@ function blockerOf(pod: ApiObject): ContainerStatus | undefined {
   return started.find(({ state }) => state?.terminated?.exitCode !== 0) ?? started[0] ?? unready[0];
 }
 
-/** How the last run of a container that is down ended. Undefined if it is not down because it ended. */
+/** How a container's last run ended. Undefined if the container is down for another reason than an exit. */
 function exitOf({ state, lastState }: ContainerStatus): ContainerRun | undefined {
   const { reason } = state?.waiting ?? {};
   if (reason === 'CrashLoopBackOff' || reason === 'restarting') return lastState?.terminated ?? {};
@@ -96,7 +100,7 @@ function exitOf({ state, lastState }: ContainerStatus): ContainerRun | undefined
 function crashOf(pod: ApiObject): { container: ContainerStatus; exit: ContainerRun } | undefined {
   const container = isDown(pod) && !pod.status?.reason ? blockerOf(pod) : undefined;
   const exit = container && exitOf(container);
-  // A container that has run for long since its last exit is down for another reason.
+  // A container that runs again after a single exit, other than an OOM kill, is down for another reason.
   const isOld =
     container?.state?.running &&
     (container.restartCount ?? 0) < MIN_LOOP_RESTARTS &&
@@ -104,6 +108,7 @@ function crashOf(pod: ApiObject): { container: ContainerStatus; exit: ContainerR
   return container && exit && !isOld ? { container, exit } : undefined;
 }
 
+/** One restart may be an accident. From the second on, a container that is down counts as being in a crash loop. */
 const MIN_LOOP_RESTARTS = 2;
 
 /** A container that cannot be created, for lack of its image, a volume or its configuration. */
@@ -248,7 +253,7 @@ function endedMs(pod: ApiObject, exit: ContainerRun | undefined, { clock }: Clus
   return timeOf(exit?.finishedAt) ?? changedMs(pod, clock);
 }
 
-/** A container that has ended or keeps ending. One that ended long ago and is not restarted is a leftover. */
+/** Reports a container that has exited or keeps exiting. An old exit without a restart is only a `leftover`. */
 export const crashing = ofPods((pod, scene) => {
   const { container, exit } = crashOf(pod) ?? {};
   if (container === undefined || exit === undefined) return undefined;
@@ -286,7 +291,10 @@ export const crashing = ofPods((pod, scene) => {
   };
 });
 
-/** A pod that the kubelet evicted or refused. It stays listed after its replacement runs, and is then history. */
+/**
+ * Reports a pod that the kubelet evicted or refused. Such a pod stays listed, so it counts as a past problem once
+ * another pod of its workload is ready.
+ */
 export const evicted = ofPods((pod, { cluster }) => {
   const { phase, reason, message } = pod.status ?? {};
   if (phase !== 'Failed' || reason === undefined || !isDown(pod)) return undefined;
@@ -331,7 +339,7 @@ export const notReady = ofPods((pod, { cluster }) => {
   const [first = quote(pod, reason, 'Ready:  ', 'ready: false', '"ready": false'), ...more] =
     probe?.evidence ?? [];
   const isDocker = pod.kind === 'Container';
-  // A table does not show whether the container that completed was meant to.
+  // A table does not show whether the completed container was meant to complete.
   if (reason === 'NotReady' && pod.form === 'table')
     return {
       depth: 'readiness',
@@ -375,7 +383,9 @@ function reportedExit(events: readonly ClusterEvent[]): ContainerRun | undefined
 /** A container has recovered when it has run this long. */
 const STABLE_MS = 120_000;
 
-/** A pod that is ready, but whose container failed before. Restarts while it first came up are history. */
+/**
+ * Reports a ready pod whose container failed earlier. Restarts during its first start are ignored once it is stable.
+ */
 export const restarted = ofPods((pod, scene) => {
   const { cluster } = scene;
   const kill = probeKill(cluster.eventsOf(pod));
@@ -392,7 +402,7 @@ export const restarted = ofPods((pod, scene) => {
   if (sinceMs === undefined || (CLEAN_EXITS.has(exit.exitCode ?? 1) && !kill)) return undefined;
   const agoMs = cluster.clock.nowMs - sinceMs;
   if (sinceMs - (cluster.createdMs(pod) ?? -Infinity) < FIRST_START_MS && agoMs > STABLE_MS) return undefined;
-  // After a restart of its node, a pod comes up as it first did.
+  // After its node reboots, a pod may restart a few times, as it may during its first start.
   const reboot = rebootsOf(cluster).get(pod.spec?.nodeName);
   const followsReboot =
     reboot !== undefined && sinceMs >= reboot.firstMs && sinceMs - reboot.lastMs < FIRST_START_MS;
@@ -424,9 +434,13 @@ export const restarted = ofPods((pod, scene) => {
   };
 });
 
+/** The fewest workloads that must crash with the same error before a common dependency is suspected. */
 const MIN_SHARING = 3;
 
-/** The service that several workloads call which all crash with one error. Of several, the one that fewest others call. */
+/**
+ * If several workloads crash with the same error, reports a service that they all call. Of several such services, it
+ * picks the one that the error names, or else the one with the fewest callers.
+ */
 export const sharedDependency: Check = ({ cluster, map, lastErrors }) => {
   const crashed = [...lastErrors].filter(([pod]) => crashOf(pod));
   return [...Map.groupBy(crashed, ([, { error }]) => error.replace(/\d+/g, '0')).values()].flatMap(

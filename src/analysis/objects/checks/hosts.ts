@@ -1,4 +1,8 @@
-/** Checks of machines: their units and their conditions. */
+/**
+ * Finds problems of machines: failed systemd units (kind `Unit`), and Kubernetes nodes that are unhealthy, have
+ * rebooted or host all failing pods. One such problem often explains those of many pods. See `ObjectProblem` in
+ * ../problem.ts for the depth and the certainty of a result.
+ */
 
 import type { PatternId } from '#catalog/patterns/names';
 import { distinct, maxBy, memoizeWeakly, soleItem } from '#common/collections';
@@ -64,7 +68,10 @@ export const unitDown: Check = ({ cluster }) =>
 
 const FAILURE = /error|fatal|fail|panic|exception|denied|cannot|could not|unable/i;
 
-/** The journal line that says why a unit is down: that it was stopped, or else the first error of its last run. */
+/**
+ * The journal line that says why a unit is down: systemd's "Stopped", or the first error (else the last line) of the
+ * unit's last run.
+ */
 function lastWords({ excerpts: [excerpt], status }: ApiObject): ObjectPlace | undefined {
   const journal =
     excerpt?.lines.flatMap((text, i) =>
@@ -82,7 +89,7 @@ function lastWords({ excerpts: [excerpt], status }: ApiObject): ObjectPlace | un
   return unitLines.find(({ text }) => FAILURE.test(text)) ?? unitLines.at(-1);
 }
 
-/** The conditions of a node that are bad if they hold. `Ready` is bad if it does not. */
+/** The node conditions that are bad when True, each with its failure pattern. `Ready` is handled separately. */
 const PRESSURES: Readonly<Record<string, PatternId>> = {
   DiskPressure: 'disk-full',
   MemoryPressure: 'memory-exhaustion',
@@ -90,7 +97,7 @@ const PRESSURES: Readonly<Record<string, PatternId>> = {
   NetworkUnavailable: 'network-partition',
 };
 
-/** A node that is not ready or is under pressure. One that was drained and has no pod down may be in maintenance. */
+/** Reports a node that is not ready or under pressure. A cordoned node with no pod down may just be in maintenance. */
 export const nodeCondition: Check = ({ cluster }) =>
   cluster.all('Node').flatMap((node): ObjectProblem | [] => {
     const bad = (node.status?.conditions ?? []).filter(({ type, status }) =>
@@ -99,7 +106,7 @@ export const nodeCondition: Check = ({ cluster }) =>
     const first = bad.find(({ type }) => type === 'Ready') ?? bad[0];
     if (first === undefined) return [];
     const { name } = node.metadata;
-    // Its conditions taint it, which keeps new pods away.
+    // A bad condition taints the node, which keeps new pods from being scheduled there.
     const barred = cluster
       .all('Pod')
       .filter(
@@ -139,10 +146,10 @@ export const nodeCondition: Check = ({ cluster }) =>
     };
   });
 
-/** A kubelet that starts is not ready for less than this. */
+/** A starting kubelet is briefly not ready, so shorter periods are ignored. */
 const MIN_ABSENCE_MS = 30_000;
 
-/** A node that is ready again after it was not, without having been drained. */
+/** Reports a node that was not ready for a while and has recovered, unless the node was cordoned. */
 export const nodeReturned: Check = ({ cluster }) =>
   cluster.all('Node').flatMap((node): ObjectProblem | [] => {
     const events = cluster.eventsOf(node);
@@ -167,10 +174,10 @@ export const nodeReturned: Check = ({ cluster }) =>
     };
   });
 
-/** The runtime finds the containers of a node that restarted gone within this time. */
+/** After a reboot, the end times that the runtime records for a node's containers lie within this time. */
 const REBOOT_SPREAD_MS = 60_000;
 
-/** The last restart of each node: several of its pods ended together, for a reason that the runtime does not know. */
+/** The last reboot of each node, inferred from two or more of its pods ending together with the reason `Unknown`. */
 export const rebootsOf = memoizeWeakly((cluster: Cluster) => {
   const ends = cluster.all('Pod').flatMap((pod) => {
     const lost = statusesOf(pod).find(({ lastState }) => lastState?.terminated?.reason === 'Unknown');
@@ -207,10 +214,18 @@ export const nodeRestarted: Check = ({ cluster }) =>
         },
   );
 
+/** A node is suspected only if pods of at least this many workloads fail or restart on it. */
 const MIN_WORKLOADS = 3;
+/**
+ * The usual 5% significance level. Three failing workloads on a node with a third of all pods have a chance of (1/3)³ =
+ * 3.7%, so that node is reported.
+ */
 const MAX_CHANCE = 0.05;
 
-/** A node whose pods, of several workloads, all restarted together by the ages in a table, which shows no reason. */
+/**
+ * Reports a node whose pods all restarted at about the same time, going by the restart ages in a `kubectl get` table. A
+ * table gives no reason, so `rebootsOf` cannot see such a reboot.
+ */
 export const restartsOnOneNode: Check = ({ cluster }) => {
   const running = cluster.all('Pod').filter((pod) => !isRetired(pod));
   return [...Map.groupBy(running, ({ spec }) => spec?.nodeName)].flatMap(
@@ -238,7 +253,7 @@ export const restartsOnOneNode: Check = ({ cluster }) => {
   );
 };
 
-/** A node on which all failing pods run, if they are of so many workloads that this is unlikely to be chance. */
+/** Reports a node that hosts all failing pods, if random placement would rarely put all their workloads there. */
 export const failuresOnOneNode: Check = ({ cluster }) => {
   const placed = cluster.pods.filter((pod) => pod.spec?.nodeName && !isRetired(pod));
   const down = placed.filter((pod) => isDown(pod) && pod.status?.phase !== 'Failed');

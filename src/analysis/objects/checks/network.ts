@@ -1,4 +1,7 @@
-/** Checks of what keeps a pod from reaching a Service that is in order: network policies, and its DNS settings. */
+/**
+ * Finds what keeps a pod from reaching a healthy Kubernetes Service: network policies, and the pod's DNS settings. A
+ * *call* is an address in a pod's configuration, not observed traffic.
+ */
 
 import { distinct, firstOfEach } from '#common/collections';
 import { listAndCount } from '#common/shorten';
@@ -9,7 +12,9 @@ import { isDown, podSpecOf } from '#telemetry/system/objects/pods';
 import { judgeCalls, usesClusterDns } from '../policies.ts';
 import { brief, type Check, clauses, type ObjectProblem } from '../problem.ts';
 
-/** A configured call, or the lookup of its host, that network policies forbid: some isolate one end, and no rule admits the other. */
+/**
+ * Reports each network policy that forbids a call or its DNS lookup: it selects one end, and no rule admits the other.
+ */
 export const blockedByPolicy: Check = ({ cluster }) => {
   const blocked = judgeCalls(cluster).filter(({ unknown }) => unknown === undefined);
   return [...Map.groupBy(blocked, ({ policy }) => policy)].map(([policy, policyCalls]) => ({
@@ -28,7 +33,7 @@ export const blockedByPolicy: Check = ({ cluster }) => {
   }));
 };
 
-/** The settings by which a pod does not ask the cluster's DNS. */
+/** Describes the settings that make a pod bypass the cluster's DNS. Undefined if the pod uses that DNS. */
 function dnsSettingsOf(object: ApiObject): string | undefined {
   const {
     dnsPolicy = 'ClusterFirst',
@@ -49,7 +54,10 @@ function dnsSettingsOf(object: ApiObject): string | undefined {
 const LOOKUP_FAILURE =
   /no such host|lookup \S{1,253} on |UnknownHost|ENOTFOUND|EAI_AGAIN|name resolution|Name or service not known|not resolve/i;
 
-/** A workload that fails to resolve a name and does not use the cluster's DNS. `describe` omits that, but a manifest has it. */
+/**
+ * Reports a workload that fails to resolve a name and bypasses the cluster's DNS. `kubectl describe` omits the DNS
+ * settings, so they are then taken from the workload's manifest.
+ */
 export const ownResolver: Check = ({ cluster, map, lastErrors, errors }) => {
   const failures = Map.groupBy(
     [...lastErrors.values(), ...errors].filter(({ error }) => LOOKUP_FAILURE.test(error)),

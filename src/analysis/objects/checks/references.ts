@@ -1,4 +1,8 @@
-/** Checks of what pods and manifests refer to: Secrets, ConfigMaps, accounts, claims and quotas. */
+/**
+ * Finds Kubernetes objects that are needed but missing, such as a Secret that a pod mounts, and the quotas that may
+ * explain why. A *user* is the pod or workload that refers to an object. `cluster.intended` holds the objects of the
+ * manifests, which say what should exist.
+ */
 
 import { distinct } from '#common/collections';
 import { editDistance, nearestName } from '#common/nearest-name';
@@ -84,7 +88,10 @@ function isBlocked(user: ApiObject, cluster: Cluster): boolean {
   return ready < wanted && cluster.podsOf(user).length < wanted;
 }
 
-/** An object, or a key of one, that a pod needs and that a list or the kubelet shows not to exist. Running pods notice only at their next start. */
+/**
+ * Reports an object or key that a pod needs and that is missing, according to a listing or to the kubelet. Running pods
+ * notice only at their next start, so the problem is weak unless a pod is blocked.
+ */
 export const missingReference: Check = ({ cluster }) =>
   usesIn(cluster).flatMap((uses): ObjectProblem | [] => {
     if (uses[0] === undefined) return [];
@@ -127,7 +134,7 @@ export const missingReference: Check = ({ cluster }) =>
     };
   });
 
-/** The name that another one misspells by a letter or two. */
+/** The entry of `names` that is nearest to `name`, if they differ by at most two edits, as a typo would. */
 export function nearestTypo(name: string, names: readonly string[]): string | undefined {
   const near = nearestName(
     name,
@@ -138,14 +145,17 @@ export function nearestTypo(name: string, names: readonly string[]): string | un
 
 const POWERS = 'KMGTPE';
 
-/** The number in a quantity such as `500m`, `2G` or `1.5Gi`. NaN if it is none. */
+/** The number in a quantity such as `500m`, `2G` or `1.5Gi`. NaN if the text is not a quantity. */
 function quantity(written = ''): number {
   const [, digits, unit = '', binary] = /^([\d.]{1,30})([mkMGTPE]|K(?=i))?(i)?$/.exec(written) ?? [];
   const power = unit === 'm' ? -1 : unit === '' ? 0 : POWERS.indexOf(unit.toUpperCase()) + 1;
   return Number(digits) * (binary ? 1024 : 1000) ** power;
 }
 
-/** The quota that has no room for a claim which does not exist. Without the claim's manifest, any quota on storage. */
+/**
+ * Describes the quota that leaves no room for a missing claim. If the claim's size is unknown, any storage quota is
+ * named.
+ */
 function storageQuota(name: string, namespace: string | undefined, cluster: Cluster): string | undefined {
   const { resources, storageClassName } =
     cluster.getIntended('PersistentVolumeClaim', namespace, name)?.spec ?? {};
@@ -184,12 +194,12 @@ export function usedUp(
     );
 }
 
-/** An object of the manifests that the cluster lacks, and the quota that forbids it if there is one. */
+/** Reports an object that is in the manifests but not in the cluster, or else the used-up quota that forbids it. */
 export const missingFromCluster: Check = ({ cluster }) => {
   const absent = cluster.intended.filter(({ kind, metadata }) =>
     cluster.isMissing(kind, metadata.namespace, metadata.name),
   );
-  // Manifests of which nothing was applied are those of another system.
+  // If the cluster has none of the manifests' objects, the manifests belong to another system.
   const isApplied = cluster.intended.some(({ kind, metadata }) =>
     cluster.get(kind, metadata.namespace, metadata.name),
   );
@@ -208,7 +218,7 @@ export const missingFromCluster: Check = ({ cluster }) => {
       cluster,
     );
     const isServing = kind === 'Service' || WORKLOADS.includes(kind);
-    // What pods need of the other kinds is the subject of `missingReference`.
+    // `missingReference` reports the other kinds, if a pod needs them.
     if (!full && !isServing) return [];
     const absence = clauses(
       '; ',

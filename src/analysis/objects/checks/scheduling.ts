@@ -1,4 +1,7 @@
-/** The check of pods that have no node. */
+/**
+ * Finds Kubernetes pods that have not been scheduled on a node, and explains why. See `ObjectProblem` in ../problem.ts
+ * for the certainty of a result.
+ */
 
 import { memoizeWeakly } from '#common/collections';
 import { listAndCount } from '#common/shorten';
@@ -37,7 +40,9 @@ function describeHostPort(port: string, cluster: Cluster): string {
   return clauses(', held by ', `it needs host port ${port}`, holders);
 }
 
-/** A pod that has no node, with the scheduler's reason and the settings that this refers to. */
+/**
+ * Reports a pending pod without a node, with the scheduler's message and the pod's settings that the message refers to.
+ */
 export const unscheduled = ofPods((pod, { cluster }) => {
   if (!isDown(pod) || pod.status?.phase !== 'Pending' || pod.spec?.nodeName || statusesOf(pod).length > 0)
     return undefined;
@@ -79,7 +84,7 @@ export const unscheduled = ofPods((pod, { cluster }) => {
       event?.place ?? quote(pod, condition?.message?.slice(0, 40), 'Pending'),
       lacking[0] && quote(pod, ` ${lacking[0][1]}`, lacking[0][1]),
     ),
-    // A description omits gates, and shows a gated pod as unscheduled without an event.
+    // `kubectl describe` omits scheduling gates, so a gated pod looks unscheduled there, without an event.
     certainty: message
       ? 'stated'
       : isStarting(pod, cluster) || (condition && pod.form === 'describe')

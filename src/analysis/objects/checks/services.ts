@@ -1,4 +1,9 @@
-/** Checks of the way from a caller to a pod: host names, and Services with their selectors and ports. */
+/**
+ * Finds mistakes on the path from a caller to a Kubernetes pod: host names, Ingress backends, and the selectors and
+ * ports of Services. A *call* is an address in a pod's configuration. An object's `form` is the output that it was read
+ * from: `api` (JSON or YAML), `describe` or `table` (`kubectl get`). The certainty `leftover` means that a problem
+ * counts only if the logs or the symptom name it.
+ */
 
 import { distinct, firstOfEach, memoizeWeakly } from '#common/collections';
 import { nearestName } from '#common/nearest-name';
@@ -56,7 +61,10 @@ function ofService(
   };
 }
 
-/** A Service whose selector fits neither a pod nor a workload. It is a leftover unless something points to a mistake. */
+/**
+ * Reports a Service whose selector matches no pod or workload. Unused Services are common, so this is a `leftover`
+ * unless a workload has the Service's name, labels nearly match, or a pod calls the Service.
+ */
 export const selectorWithoutPods: Check = ({ cluster }) =>
   cluster.all('Service').flatMap((service): ObjectProblem | [] => {
     const {
@@ -71,7 +79,7 @@ export const selectorWithoutPods: Check = ({ cluster }) =>
     ].filter(({ metadata }) => metadata.namespace === namespace);
     const endpoints = hasEndpoints(service, cluster);
     if (endpoints || local.some((object) => matches(selector, cluster.labelsOf(object)))) return [];
-    // A table shows at most the labels that a workload selects, so only another value of one rules a pod out.
+    // A table shows only some labels, so a missing label proves nothing there. A different value does.
     const isRuledOut = (object: ApiObject): boolean =>
       (object.kind === 'Pod' && object.metadata.labels !== undefined) ||
       Object.entries(wanted).some(([key, value]) => (cluster.labelsOf(object)?.[key] ?? value) !== value);
@@ -118,9 +126,9 @@ const portText = (port: string | number | undefined, protocol = 'TCP'): string =
 const SIDECAR = /^(?:istio|linkerd)-proxy$/;
 
 /**
- * A Service that sends to a port which its pods lack. A name must resolve. A number need not be declared, so it counts
- * only if the pods declare others and no port of the Service fits. A container that declares no port, or only one for
- * metrics, may well listen on it.
+ * Reports a Service whose target port its pods lack. A named port must be declared by a pod. A numeric port need not
+ * be, so it is reported only if the pods declare other ports and no port of the Service matches. Even then, a container
+ * that declares no port, or only a metrics port, may well listen on the target port.
  */
 export const wrongTargetPort: Check = ({ cluster }) =>
   cluster.all('Service').flatMap((service): ObjectProblem | [] => {
@@ -139,13 +147,13 @@ export const wrongTargetPort: Check = ({ cluster }) =>
           (offer) => portText(offer, protocol) === portText(target(port), port.protocol),
         ),
       );
-    // A description omits the names of a pod's ports, so then the missing endpoints show it.
+    // `kubectl describe` omits the names of a pod's ports. Ready pods without endpoints then show the mismatch.
     const lacksName =
       pods.every(({ form }) => form === 'api') ||
       (pods.some(isReady) && hasEndpoints(service, cluster) === false);
     const named =
       pods.length > 0 && lacksName ? ports.find((port) => isNamed(port) && !fits(port)) : undefined;
-    // A table shows no target port, but a protocol that no pod declares is wrong for any.
+    // A table shows no target port, but a protocol that no pod declares is wrong whatever the port.
     const isKnown = (port: ServicePort): boolean =>
       service.form !== 'table' ||
       declared.every(({ protocol }) => portText(0, protocol) !== portText(0, port.protocol));
@@ -179,7 +187,10 @@ export const wrongTargetPort: Check = ({ cluster }) =>
     };
   });
 
-/** The ports of a Service, if it has its own address and does not offer a port over TCP. */
+/**
+ * Lists the ports of a Service that does not offer `port` (over TCP, unless `anyProtocol`). Undefined if the Service
+ * offers it or is headless.
+ */
 function otherPorts(
   { spec: { ports = [], clusterIP = 'None' } = {} }: ApiObject,
   port: number,
@@ -209,7 +220,7 @@ function ofCall(call: ServiceCall, cluster: Cluster): Omit<ObjectProblem, 'text'
   };
 }
 
-/** A value of the environment that names no Service, or a port that the Service does not offer. */
+/** Reports an address in a pod's environment that names no Service, or a port that the Service does not offer. */
 export const wrongAddress: Check = ({ cluster }) =>
   callsOf(cluster).flatMap((call): ObjectProblem | [] => {
     const { target, variable, host, port, origin } = call;

@@ -1,4 +1,7 @@
-/** Checks of controllers: pods that they do not create. */
+/**
+ * Finds Kubernetes workloads, such as Deployments, that lack pods: the pods cannot be created, or the workload is
+ * scaled to zero. The checks of pods cannot see either case, because there is no pod to check.
+ */
 
 import { type ApiObject, timeOf } from '#formats/objects/api-object';
 import { kindNamed } from '#formats/objects/kinds';
@@ -16,7 +19,7 @@ export function ofWorkload(
   return { depth: 'workload', object: workload, culprits: [cluster.nameOf(workload)], affects: [] };
 }
 
-/** A workload that lacks ready pods although none of its pods is down: they were refused, or were not read. */
+/** Reports a workload with too few pods: their creation was refused, or they are missing from the input. */
 export const podsNotCreated: Check = ({ cluster }) => {
   const controllers = Map.groupBy(cluster.all(...WORKLOADS, 'ReplicaSet', 'Job'), cluster.ownerOf);
   return [...controllers].flatMap(([workload, workloadControllers]): ObjectProblem | [] => {
@@ -54,7 +57,10 @@ export const podsNotCreated: Check = ({ cluster }) => {
   });
 };
 
-/** A workload without replicas that is the only one behind a Service. Unless that is called, it may be parked. */
+/**
+ * Reports a workload that is scaled to zero and so leaves a Service without pods. If nothing calls that Service, this
+ * may be deliberate.
+ */
 export const scaledToZero: Check = ({ cluster }) =>
   cluster.all(...WORKLOADS).flatMap((workload): ObjectProblem | [] => {
     if (workload.spec?.replicas !== 0) return [];

@@ -1,3 +1,8 @@
+/**
+ * A minimal connection to SQLite as WebAssembly. It calls the C functions directly, because the package's wrappers are
+ * too slow for millions of cells. A `Pointer` is an address in SQLite's memory.
+ */
+
 import { type Engine, OutOfMemoryError, type Pointer } from './engine.ts';
 import { openFilesOf } from './open-files.ts';
 
@@ -10,7 +15,7 @@ export type Cell = SqlValue | bigint | Buffer;
 const MAX_BYTES_PER_CHAR = 3;
 /** Tells SQLite that a bound text stays in place while the statement runs. */
 const STATIC = 0;
-/** The number of SQLite's instructions between two looks at its memory. */
+/** The number of SQLite instructions between two checks of whether its memory is full. */
 const STEPS_PER_LOOK = 10_000;
 
 /** A connection to the database in an open file. Its methods throw SQLite's message, or an `OutOfMemoryError`. */

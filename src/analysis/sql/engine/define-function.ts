@@ -1,12 +1,12 @@
 /**
- * Adds functions in JavaScript to a connection. What grows with the data stays in SQLite's memory: V8 may end the whole
- * process if a thread allocates a large object beyond its heap.
+ * Registers JavaScript functions and aggregates with SQLite as WebAssembly. Data that grows with the input stays in
+ * SQLite's memory, because V8 may end the whole process if a thread allocates a large object beyond its heap limit.
  */
 
 import type { Database, SqlValue } from './database.ts';
 import { type Engine, OutOfMemoryError, type Pointer } from './engine.ts';
 
-/** The share of the memory that one argument may have. It is copied to the heap. */
+/** The share of the memory limit that one argument may take, since the argument is copied to the JavaScript heap. */
 const MAX_ARGUMENT_SHARE = 1 / 16;
 /** Tells SQLite to copy a text. */
 const TRANSIENT = -1;
@@ -17,7 +17,10 @@ const STATE = { numbers: 0, count: 4, room: 8, parameter: 16, bytes: 24 };
 
 type Callback = (call: Pointer, count: number, values: Pointer) => void;
 
-/** Defines a function with as many arguments as `compute` declares. It gets a blob as text, and a bigint is an integer. */
+/**
+ * Defines a function with as many arguments as `compute` declares. Blobs arrive as text. A bigint result becomes an
+ * integer.
+ */
 export function defineFunction(
   database: Database,
   name: string,
@@ -75,7 +78,10 @@ export function defineOrderedAggregate(database: Database, name: string, aggrega
   register(database, name, 2, [0, step, finish]);
 }
 
-/** The address by which SQLite calls a callback. If that throws, the query fails with its error. */
+/**
+ * Makes a callback callable by SQLite, and returns its address. If the callback throws, the query fails with that
+ * error.
+ */
 function install(engine: Engine, signature: string, callback: Callback): Pointer {
   const { capi, wasm } = engine.sqlite;
   return wasm.installFunction(signature, (call: Pointer, count: number, values: Pointer) => {

@@ -1,4 +1,7 @@
-/** SQLite as WebAssembly. Unlike a native one, it stops when its thread is terminated, and its memory has a ceiling. */
+/**
+ * Starts SQLite as WebAssembly, for `query_sql`. Unlike a native build, it stops when its thread is terminated, and its
+ * memory can be limited.
+ */
 
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
@@ -14,7 +17,10 @@ const INITIAL_BYTES = 8 * MIB;
 /** An address in SQLite's memory, or 0. */
 export type Pointer = number;
 
-/** The C functions that are called directly. The package's wrappers check and convert each argument, for each cell. */
+/**
+ * The C functions that are called directly. The package's wrappers would check and convert every argument of every
+ * cell.
+ */
 interface CApi {
   sqlite3_aggregate_context(call: Pointer, bytes: number): Pointer;
   sqlite3_bind_double(statement: Pointer, index: number, value: number): number;

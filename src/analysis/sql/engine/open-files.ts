@@ -1,4 +1,7 @@
-/** A file system for SQLite in which a database is an open file, named by its descriptor. No path can be reached. */
+/**
+ * A virtual file system for SQLite as WebAssembly. A database is a file that is already open, and its name is the file
+ * descriptor. A query therefore cannot reach any path.
+ */
 
 import { fstatSync, ftruncateSync, readSync, writeSync } from 'node:fs';
 import { memoizeWeakly } from '#common/collections';

@@ -1,3 +1,9 @@
+/**
+ * Fills the SQL tables `logs`, `spans` and `metrics` from the input files. The *scope* says what to load: a time range,
+ * nodes, and the *parts* (tables and costly columns) that the query needs. Input that is too large is an error, because
+ * a sample would give wrong counts.
+ */
+
 import { counted } from '#common/plural';
 import type { RunContext } from '#common/run-context';
 import { takeTurns } from '#common/take-turns';
@@ -21,7 +27,7 @@ import { ValueMasker } from './value-masker.ts';
 export interface LoadInputs {
   loaded: LoadedTable;
   timezone: string | undefined;
-  /** What every answer says about them. */
+  /** The notices that every answer gives about the files. */
   notices: readonly string[];
   warnings: readonly string[];
 }
@@ -35,7 +41,9 @@ export interface TableReport {
   missingNodes: string[];
 }
 
-/** What the reader of metrics may hold before the scope applies. Beyond that it would thin the series. */
+/**
+ * The most that the reader of metrics may hold, before the scope is applied. Beyond that, the reader would drop points.
+ */
 const METRIC_LIMITS = { series: 200_000, points: 10_000_000 };
 
 /**

@@ -1,3 +1,9 @@
+/**
+ * Keeps the databases of recent `query_sql` calls, so that further queries on the same files need no new load. A
+ * database has only some *parts*: the tables and costly columns that its query needed. Its file is closed when it is
+ * neither kept nor in use.
+ */
+
 import { closeSync } from 'node:fs';
 import { LRUCache } from 'lru-cache';
 import type { LoadedDatabase } from './load-database.ts';
@@ -15,7 +21,7 @@ interface DatabaseRequest {
 
 interface KeptDatabase extends DatabaseRequest {
   database: Promise<LoadedDatabase>;
-  /** The calls that use it, plus one while it is kept. */
+  /** The number of calls that use the database, plus one while it is kept. */
   users: number;
 }
 

@@ -1,4 +1,8 @@
-/** Cuts the message of a row out of its line, without parsing it. The rows of a form have it between the same slots. */
+/**
+ * A fast path for the column `message`: cuts the message out of a log line without parsing the line. A *form* is the
+ * records that differ only in their *slots*, or variable parts, so all its rows have the message between the same
+ * slots. One parsed row shows which slots those are.
+ */
 
 import { ownLine } from '#formats/logs/fields/record-values';
 import type { LineScanner } from '#telemetry/table/scan/line-scanner';
@@ -13,7 +17,7 @@ interface Place {
 }
 
 interface Layout {
-  /** Of the fixed text of the line that it was taken from. */
+  /** A hash of the fixed text of the line that the layout was taken from. */
   hash: number;
   /** The line without its envelope. */
   own: Place;
@@ -31,7 +35,7 @@ export class LineMessages {
   }
 
   /**
-   * Undefined if the row must be parsed, or has been.
+   * The message of a row. Undefined if the row must be parsed, or if its parsed record is already kept.
    * @param isPlain whether the parts of a line can be stored as they are written
    */
   of(row: number, isPlain: (line: string) => boolean): string | undefined {
@@ -56,7 +60,9 @@ export class LineMessages {
   }
 }
 
-/** Undefined unless the scanned line has a text exactly once, and no slot reaches across either of its ends. */
+/**
+ * Where a text is in the scanned line. Undefined unless it occurs exactly once and no slot crosses either of its ends.
+ */
 function placeOf({ bytes, slots, starts, ends, members }: LineScanner, text: string): Place | undefined {
   const start = bytes.indexOf(text);
   const end = start + Buffer.byteLength(text);

@@ -1,3 +1,8 @@
+/**
+ * Loads the input of `query_sql` into an SQLite database in a temporary file. The file is unlinked at once, so nothing
+ * stays on disk after it is closed.
+ */
+
 import { closeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { distinct } from '#common/collections';
@@ -15,10 +20,13 @@ import { type LoadLimits, type LoadScope, TableWriter } from './table-writer.ts'
 
 const PARTIAL = 'Partial: some input was not read (see "warnings").';
 
-/** A load holds little more than one row in memory. This is room for the longest. */
+/**
+ * The memory limit of the SQLite that writes. A load holds little more than one row, so this is room for the longest
+ * row.
+ */
 const MAX_WRITER_BYTES = 2048 * MIB;
 
-/** The loads of a thread share it. */
+/** All loads of a thread share one instance of SQLite. */
 let engine: Promise<Engine> | undefined;
 
 /** An unlinked temporary file with the tables. */

@@ -1,3 +1,10 @@
+/**
+ * Converts log records to rows of the SQL table `logs`, with secrets masked. Parsing is costly, so only the *parts*
+ * (columns and attributes) that the query needs are filled. A *form* is the records that differ only in their variable
+ * parts, and a *stream* is the records of one file with the same writer. A line is *plain* if it has no secret or
+ * escape, so that its pieces can be stored as written.
+ */
+
 import { cleanText } from '#common/safety/clean-text';
 import { isMaskedByContext, maskFields, maskRewritten } from '#common/safety/mask-secrets';
 import { mapStrings } from '#common/safety/safe-output';
@@ -20,7 +27,7 @@ import type { ValueMasker } from './value-masker.ts';
 /** A longer record may have been truncated, or be one of a batch. */
 const MAX_PLAIN_CHARS = 4000;
 
-/** Turns the rows of the table into those of `logs`. A record is parsed only if what is loaded needs that. */
+/** Writes the rows of `logs`. A record is parsed only if a loaded column needs that. */
 export class LogRows {
   readonly #access: TableAccess;
   readonly #writer: TableWriter;
@@ -94,7 +101,7 @@ export class LogRows {
     ]);
   }
 
-  /** The text of each id in the column `template`, which is that of a form. */
+  /** The text for each id in the column `template`. The ids are those of forms. */
   templates(): Iterable<[number, string]> {
     return this.#writer.scope.parts.includes('log templates')
       ? templatesOf(this.#access.loaded).entries()
@@ -150,7 +157,10 @@ function isPlainText(lines: string): boolean {
   return lines.length < MAX_PLAIN_CHARS && !lines.includes('\\') && cleanText(lines) === lines;
 }
 
-/** The values of an envelope or a table have names that are not beside them in the line. */
+/**
+ * Whether a record is a bare line, and not in an envelope or a table such as CSV, where a value's name is not beside
+ * it.
+ */
 function isUnwrapped({ event, header }: RowRecord): boolean {
   return event.envelope === undefined && header === undefined;
 }
@@ -174,7 +184,7 @@ function maskedText(event: LogEvent, masker: ValueMasker, mask: (lines: string) 
 
 /**
  * The named values of a record, except those that are columns.
- * @param keys those that are wanted, if not all are
+ * @param keys the wanted keys, or undefined for all
  */
 function attributesOf(record: RowRecord, keys: readonly string[] | undefined): Record<string, unknown> {
   const { fields, message, own, pid } = record.event;

@@ -1,4 +1,8 @@
-/** Reads the few attributes that a query names from the variable words of a line, without parsing it. */
+/**
+ * A fast path for `attr(attrs, 'key')` on logs: reads the few attributes that a query names without parsing each line.
+ * A *form* is the records that differ only in their *slots*, or variable parts. For each form, trial parses find the
+ * *source* of each attribute: a slot, or a fixed value.
+ */
 
 import { parseTarget } from '#formats/logs/requests/served-request';
 import type { RowRecord } from '#telemetry/table/row-record';
@@ -20,7 +24,7 @@ export class NamedAttributes {
   readonly #access: TableAccess;
   readonly #keys: readonly string[];
   readonly #read: (record: RowRecord) => Attributes | undefined;
-  /** By form: its sources, false if its rows must be parsed, or the number that were so far. */
+  /** By form: its sources, false if its rows must be parsed, or the number of its rows seen so far. */
   readonly #sources: (readonly Source[] | false | number | undefined)[];
 
   /** @param read gives the attributes of a parsed record, or undefined if they are masked one by one */
@@ -108,8 +112,9 @@ export class NamedAttributes {
 }
 
 /**
- * Whether other rows of a form may have a key that one lacks. The names in a line are among its fixed words, except those
- * with a digit and those within a slot. The fields of a request are there only if its numbers are valid.
+ * Whether other rows of a form may have a key that the parsed row lacks. Keys are normally fixed words, and so the same
+ * in all rows. The exceptions are keys with a digit, keys within a slot, and the fields of a request line, which exist
+ * only if its numbers are valid.
  */
 function mayAppear(key: string, form: Form): boolean {
   const { slots, isPlainJson, message } = form;

@@ -1,11 +1,14 @@
-/** Decides from the words of a statement what must be loaded for it. In doubt, that is more than it reads. */
+/**
+ * Decides from the words of an SQL statement which *parts* must be loaded for it: which tables, and which costly
+ * columns. When in doubt, it asks for more than the statement reads.
+ */
 
 import { distinct } from '#common/collections';
 import { tablesIn, wordsIn } from '../run/statement.ts';
 import { type SqlTerm, termsOf } from '../run/terms.ts';
 import { TABLE_NAMES, TABLES, type TableName } from '../tables.ts';
 
-/** The rows of a table, or those of its columns that are costly to fill. The others are left empty. */
+/** A table's rows, or a group of its columns that are costly to fill. Columns that are not loaded stay empty. */
 export type LoadPart =
   | TableName
   | 'log templates'
@@ -30,7 +33,7 @@ const NAMED_ATTRIBUTE =
 const ATTRIBUTE = 'attribute ';
 /** The tables behind the view `logs`, and those in which SQLite describes the file. */
 const INTERNAL = /^(?:log_records|log_templates|dbstat|sqlite_|pragma_)/;
-/** More may be nested too deeply to be analyzed. */
+/** A statement with more parentheses may be nested too deeply to analyze, so all columns are loaded for it. */
 const MAX_PARENTHESES = 500;
 
 /** The parts that a statement can read. Without one, the tables are described, which reads all. */
@@ -79,7 +82,7 @@ export function keysIn(parts: readonly LoadPart[]): string[] | undefined {
   return parts.flatMap((part) => (part.startsWith(ATTRIBUTE) ? part.slice(ATTRIBUTE.length) : []));
 }
 
-/** Whether a load of some parts has another. */
+/** Whether loading `parts` also covers `part`. */
 export function hasPart(parts: readonly LoadPart[], part: LoadPart): boolean {
   if (part === 'first logs' && RECORD_PARTS.every((each) => parts.includes(each))) return true;
   return parts.includes(part) || (part.startsWith(ATTRIBUTE) && parts.includes('attributes'));

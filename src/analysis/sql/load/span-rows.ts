@@ -1,3 +1,8 @@
+/**
+ * Converts spans to rows of the SQL table `spans`, with secrets masked and copies left out. A *step* is a span of an AI
+ * agent. `members` is a span's attributes, as the text of a JSON object without its braces.
+ */
+
 import { membersOf, objectsIn } from '#common/json';
 import type { InstanceNamer } from '#telemetry/node-names';
 import {
@@ -14,7 +19,7 @@ import { StepRows } from './step-rows.ts';
 import type { TableWriter } from './table-writer.ts';
 import type { ValueMasker } from './value-masker.ts';
 
-/** Takes the place of a span store, which samples and drops attributes, and turns spans into rows of `spans`. */
+/** Stands in for the `SpanStore` of the span readers, which would sample spans and drop attributes. */
 export class SpanRows extends SpanStore {
   /** The number of spans that were exported more than once. */
   copies = 0;

@@ -1,3 +1,8 @@
+/**
+ * Prepares the *steps* of AI agents (the spans of their runs, model calls and tool calls) for the SQL table `spans`, so
+ * that each names its agent and no token is counted twice.
+ */
+
 import { membersOf, parseJson } from '#common/json';
 import { assignAgents, TOKEN_NAMES } from '#telemetry/spans/agents/assign-agents';
 import type { Span } from '#telemetry/spans/span';

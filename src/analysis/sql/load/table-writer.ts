@@ -1,3 +1,5 @@
+/** Creates the SQL tables of `query_sql` and inserts their rows, within limits on the rows and the text. */
+
 import { grouped } from '#common/format-numbers';
 import { formatTime } from '#common/iso';
 import { UserError } from '#common/user-error';
@@ -65,7 +67,7 @@ export class TableWriter {
     }
   }
 
-  /** Whether a time is in the scope. A missing one is only if there is no range. */
+  /** Whether a time is in the scope. A missing time is in the scope only if no range was given. */
   hasTime(timeMs: number = Number.NaN): boolean {
     const { sinceMs, untilMs } = this.scope;
     return (sinceMs === undefined || timeMs >= sinceMs) && (untilMs === undefined || timeMs <= untilMs);

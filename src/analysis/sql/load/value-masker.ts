@@ -1,3 +1,5 @@
+/** Masks secrets in the values that go into the tables of `query_sql`, and caches the results. */
+
 import { LRUCache } from 'lru-cache';
 import { cleanText } from '#common/safety/clean-text';
 import { maskSecrets } from '#common/safety/mask-secrets';
@@ -38,7 +40,7 @@ export class ValueMasker {
 
   /**
    * Lists of attributes in any span format, or plain objects, as the members of a JSON object without its braces.
-   * @param keys those that are wanted, if not all are
+   * @param keys the wanted keys, or undefined for all
    */
   members(lists: readonly unknown[], keys?: readonly string[]): string {
     const members: Record<string, unknown> = Object.create(null);

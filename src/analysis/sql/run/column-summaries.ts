@@ -1,3 +1,8 @@
+/**
+ * Summarizes the values of each column and *attribute* (a key in the JSON column `attrs`) of an SQL table. `query_sql`
+ * shows this when it has no query, and to explain an empty result.
+ */
+
 import { memoize } from '#common/collections';
 import { highestFirst, increment } from '#common/counting';
 import { membersOf, parseJson } from '#common/json';

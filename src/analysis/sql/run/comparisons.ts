@@ -1,4 +1,9 @@
-/** Rewrites the comparisons of a query. SQLite compares text by its spelling, and finds any text above any number. */
+/**
+ * Rewrites the comparisons in a query so that they mean what their author expects. SQLite compares text by its
+ * spelling, and orders any text above any number, which is wrong for times, levels and values such as `12ms`. Operands
+ * are therefore wrapped in calls such as `as_time(…)`. A *term* is a token or a parenthesized group, and the name `?`
+ * marks a string literal. `Measures` lists the attributes whose text is read as a number.
+ */
 
 import { levelOfWord } from '#formats/logs/parsers/text/levels';
 import { type Measures, readValue, typed } from '../values.ts';
@@ -17,7 +22,7 @@ const QUANTITY = /^\d{1,15}(?:\.\d{1,9})? ?[a-zµ]{0,3}$/i;
 
 export interface Rewritten {
   sql: string;
-  /** The columns and attributes that it compares. */
+  /** The columns and attributes that the query compares. */
   compared: ReadonlySet<string>;
 }
 

@@ -1,3 +1,8 @@
+/**
+ * Runs one job of `query_sql` inside its worker thread: a query, or the description of the tables. The reply has the
+ * first rows, and hints on why a result may not be what the query meant.
+ */
+
 import { errorMessage } from '#common/errors';
 import { keepStart } from '#common/shorten';
 import { type Cell, Database } from '../engine/database.ts';

@@ -1,3 +1,8 @@
+/**
+ * The SQL functions that `query_sql` adds to SQLite, such as `attr`, `regexp` and `percentile`. Regular expressions use
+ * RE2, which runs in linear time.
+ */
+
 import { createRequire } from 'node:module';
 import { LRUCache } from 'lru-cache';
 import type { RE2JS } from 're2js';
@@ -15,7 +20,7 @@ import { defineFunction, defineOrderedAggregate } from '../engine/define-functio
 import { type Measures, readValue, typed } from '../values.ts';
 
 const LEVELS: readonly string[] = ['trace', 'debug', 'info', 'warn', 'error', 'fatal'];
-/** A query can compute any number of keys, patterns and hints. So many of each are kept. */
+/** A query can compute any number of keys, patterns and hints. At most this many of each are kept. */
 const MAX_KEPT = 100;
 const MAX_KEY_CHARS = 1000;
 /** As long as a whole query. Compiled, a pattern takes many times its size. */
@@ -23,7 +28,7 @@ const MAX_PATTERN_CHARS = 20_000;
 /** Parsed, JSON can take twenty times its size, and a thread cannot be stopped while it parses. */
 const MAX_JSON_CHARS = 10_000_000;
 
-/** What the functions have met so far. */
+/** What the functions have seen while a query runs, for the hints of its answer. */
 interface Usage {
   /** The keys that `attr` was given, and whether it found each. */
   isFound: Map<string, boolean>;
@@ -133,7 +138,7 @@ function toSqlValue(value: unknown): SqlValue | bigint {
   return value === null || typeof value === 'string' ? value : JSON.stringify(value);
 }
 
-/** The engine is loaded on first use, which most queries are spared. */
+/** RE2 is loaded on first use, since most queries do not need it. */
 function compileRegex(pattern: string): RE2JS {
   if (pattern.length > MAX_PATTERN_CHARS) throw new Error('the pattern is too long');
   const engine: { RE2JS: typeof RE2JS } = createRequire(import.meta.url)('re2js');

@@ -1,3 +1,8 @@
+/**
+ * The messages between `query_sql` and the worker thread that runs its query. An *attribute* is a key in a table's JSON
+ * column `attrs`.
+ */
+
 import type { TableName } from '../tables.ts';
 import type { Measures } from '../values.ts';
 

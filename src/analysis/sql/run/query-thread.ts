@@ -1,3 +1,7 @@
+/**
+ * Runs a query in a worker thread, so that it can be stopped at the deadline, at the memory limit or on cancellation.
+ */
+
 import { addAbortListener } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import { errorCode } from '#common/errors';
@@ -15,8 +19,8 @@ const ADVICE =
   'The data is still loaded. Check that every join has a condition and every recursion an end, or filter and aggregate earlier.';
 
 /**
- * The thread for one job. It is no process, because a host such as Claude Desktop has no program that runs a script.
- * It starts at once, to get ready while the tables are loaded.
+ * The thread for one job. It is not a process, because a host such as Claude Desktop has no `node` program to start.
+ * The thread starts at once, to get ready while the tables are loaded.
  */
 export class QueryThread {
   readonly #worker: Worker;

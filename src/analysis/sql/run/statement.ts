@@ -1,4 +1,4 @@
-/** Checks a statement before it runs, and explains why one failed. */
+/** Checks that the SQL of `query_sql` is a single read-only query, and turns SQLite's errors into advice. */
 
 import { nearestName } from '#common/nearest-name';
 import { truncateText } from '#common/shorten';

@@ -1,4 +1,7 @@
-/** Splits a query into terms, as far as finding the operands of a comparison needs. */
+/**
+ * Splits an SQL query into a tree of *terms*. This is not a full parser: it does just enough to find the operands of
+ * comparisons and the columns that a query reads.
+ */
 
 import { blankQuoted } from './statement.ts';
 

@@ -1,3 +1,8 @@
+/**
+ * Summarizes logs with vector clocks for the answer of `reconstruct_trace`. An *execution* is one run of the system,
+ * and a *motif* is a pattern of messages: request and response, broadcast, or gather.
+ */
+
 import type { ClockEvent, Execution } from '#telemetry/clocks/vector-clock';
 import type { CausalityAnswer, ExecutionAnswer, ExecutionDifferences, Motif } from '../answer-schema.ts';
 import { type CausalOrder, causalOrder, eventName } from './causal-order.ts';
@@ -82,9 +87,10 @@ function surplus(
   return more.slice(0, MAX_DIFFERENCES);
 }
 
+/** A broadcast or gather involves at least this many peers, or both peers in a system of three hosts. */
 const MIN_PEERS = 3;
 
-/** For each event, those at the other end of its messages in one direction. */
+/** For each event, the events at the other end of its messages, in one direction. */
 type Partners = Map<ClockEvent, ClockEvent[]>;
 
 /** Counts the patterns of communication that ShiViz searches for. */

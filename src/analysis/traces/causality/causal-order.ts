@@ -1,3 +1,8 @@
+/**
+ * Reconstructs the causal order of one *execution* (a run of the system) from the vector clocks in its log, and reports
+ * clocks that break the rules. An event's *own counter* is its host's entry in its clock.
+ */
+
 import { partitionPoint } from '#common/binary-search';
 import { firstOfEach, tally } from '#common/collections';
 import { increment, sum, sumBy } from '#common/counting';
@@ -99,7 +104,10 @@ function checkClocks(events: readonly ClockEvent[]): ClockViolation[] {
   return violations;
 }
 
-/** A 1 that is logged twice in a row, or only late, is no new start. */
+/**
+ * The first event at which a host's counter returns to 1. A 1 that is logged twice in a row, or first logged late, does
+ * not count.
+ */
 function findRestart(events: readonly ClockEvent[]): ClockEvent | undefined {
   const latest = new Map<string, number>();
   return events.find((event) => {

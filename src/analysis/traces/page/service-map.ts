@@ -1,4 +1,7 @@
-/** The part of a page that shows who calls whom. */
+/**
+ * The service map on the HTML page of `reconstruct_trace`: a chart and tables of who calls whom. An *edge* is a caller
+ * and a callee. The chart is limited in size to stay readable.
+ */
 
 import { counted } from '#common/plural';
 import type { Block, Detail, Text } from '#reports/document';

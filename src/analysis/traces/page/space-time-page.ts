@@ -1,3 +1,8 @@
+/**
+ * The HTML page for a log with vector clocks: a space-time diagram of events by host and the messages between them. An
+ * *execution* is one run of the system.
+ */
+
 import { counted } from '#common/plural';
 import { type Detail, type PageDocument, section } from '#reports/document';
 import type { ClockEvent } from '#telemetry/clocks/vector-clock';

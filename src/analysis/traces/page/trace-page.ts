@@ -1,4 +1,7 @@
-/** The page of `reconstruct_trace`: one trace, or the overview of many. */
+/**
+ * The HTML page of `reconstruct_trace`: one trace, or an overview of many. A `Detail` is a part of the page that opens
+ * when a trace, span or service is clicked.
+ */
 
 import { flagsOf } from '#common/flags';
 import { counted } from '#common/plural';
@@ -21,8 +24,9 @@ import { waterfallChart } from '../render/waterfall.ts';
 import { serviceMap } from './service-map.ts';
 import { type DrawnTrace, formatMs, spanDetails, traceBlocks } from './trace-view.ts';
 
-/** The traces of an overview that open as waterfalls, and the spans of each but the first. */
+/** The number of an overview's traces that open as waterfalls. */
 const MAX_TRACES = 10;
+/** The most spans that are drawn for each trace after the first, to keep the page small. */
 const MAX_LISTED_SPANS = 300;
 const MAX_NOTES = 50;
 
@@ -102,7 +106,7 @@ export async function buildTracePage(
   };
 }
 
-/** Log records become events. */
+/** Adds a span's log records to its annotations, as events. */
 function withLogs(known: Annotations | undefined, records: readonly TraceRecord[]): Annotations | undefined {
   if (records.length === 0) return known;
   const { attributes = [], resource = [], events = [], omitted = 0 } = known ?? {};
@@ -196,7 +200,9 @@ function notes({ warnings = [], omissions = [], clock_skew = [] }: TraceAnswer):
   return section('Notes', 2, [{ list }]);
 }
 
-/** A pipe cannot be read again, so its command has a placeholder. */
+/**
+ * Returns a function that gives the command to draw one trace. A pipe cannot be read again, so `FILE` stands for it.
+ */
 async function commandsFor(
   { paths, analysis_id, timezone }: PageInput,
   baseFolder: string,

@@ -1,4 +1,7 @@
-/** The part of a page that shows one trace: its waterfall and tables, and a detail for each span. */
+/**
+ * The part of an HTML page that shows one trace: its waterfall chart, its tables, and for each span a *detail*, which
+ * opens when the span is clicked.
+ */
 
 import { counted } from '#common/plural';
 import { andMore } from '#common/shorten';
@@ -22,7 +25,10 @@ const MAX_SPAN_LINKS = 3;
 
 export const formatMs = (ms: number): string => formatDuration(ms * 1000);
 
-/** @param level of the headings above the tables */
+/**
+ * The summary, chart and tables of a trace.
+ * @param level the level of the headings above the tables
+ */
 export function traceBlocks({ described, chart, shown }: DrawnTrace, level: 2 | 3): Block[] {
   const { detail, tree } = described;
   const root = tree.roots[0]?.span;

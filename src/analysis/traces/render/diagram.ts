@@ -1,3 +1,8 @@
+/**
+ * Chooses and draws the diagram that `visualize` and `output_path` of `reconstruct_trace` ask for: as text in the
+ * answer, or as an HTML or SVG file. *Flows* are the messages between services over all traces.
+ */
+
 import type { RunContext } from '#common/run-context';
 import { checkOutputPath, writeOutput } from '#common/safety/output-file';
 import type { Visualization } from '../answer-schema.ts';
@@ -20,7 +25,7 @@ const TEXT_SHARE = { fields: 1 / 3, text: 1 / 2 };
 type DiagramArguments = TraceArguments & { format: keyof typeof TEXT_SHARE; max_bytes: number };
 
 /**
- * Draws the requested diagram, if any, and writes its file. That gets the traces, or the space-time diagram of the
+ * Draws the requested diagram, if any, and writes its file. The file shows the traces, or the space-time diagram of the
  * vector clocks if that was requested or there is no trace. Adds a warning to the answer if a page is incomplete.
  * @param path from {@link checkDiagramPath}
  */
@@ -54,7 +59,7 @@ function drawText(found: Reconstruction, args: DiagramArguments): string | undef
   const { answer, described, orders, graph, edges, loaded } = found;
   if (kind === 'space-time') return orders[0] && writeSpaceTime(orders[0], maxBytes);
   const hasFlows = answer.flows !== undefined && edges.length > 0;
-  // Without instrumentation most traces are one request, and their order is what matters.
+  // Spans built from recorded network messages mostly form traces of one request, so draw all messages in order.
   const isWire = loaded.formats.size === 1 && loaded.formats.has('wire');
   if (kind === 'sequence' && isWire && !hasFlows && !isRequested) return drawMessages(loaded.wire, maxBytes);
   if (kind === 'sequence')
@@ -62,7 +67,7 @@ function drawText(found: Reconstruction, args: DiagramArguments): string | undef
       ? drawFlowSequence(edges, maxBytes)
       : described && drawSequence(described, graph, maxBytes);
   if (kind !== 'tree' && kind !== 'timeline') return undefined;
-  // A page has the tree and the flows anyway.
+  // The text answer already has the tree and the flows.
   if (format === 'text' && kind === 'tree') return described || hasFlows ? '' : undefined;
   const drawTrace = kind === 'tree' ? drawTree : drawTimeline;
   if (!hasFlows || format === 'text') return described && drawTrace(described, maxBytes);

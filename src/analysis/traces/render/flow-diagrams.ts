@@ -1,4 +1,7 @@
-/** The calls between services over all traces, as text. */
+/**
+ * Draws the *flows*, the calls between services over all traces, as a text tree or a Mermaid diagram. An *edge* is a
+ * caller and a callee.
+ */
 
 import { counted } from '#common/plural';
 import { walkEdges } from '#reports/map-layout';

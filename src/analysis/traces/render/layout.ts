@@ -1,3 +1,5 @@
+/** Helpers that the diagrams of a trace share: choosing the spans to draw, and formatting their text. */
+
 import { quoteLine } from '#common/safety/quote-line';
 import type { SpanNode } from '#telemetry/spans/tree';
 import type { PathSection } from '../critical-path.ts';

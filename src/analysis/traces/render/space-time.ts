@@ -1,3 +1,8 @@
+/**
+ * Draws the space-time diagram of a log with vector clocks, as chart data, SVG or text. Each host is a column, and
+ * events run downward in causal order.
+ */
+
 import { counted } from '#common/plural';
 import { escapeMarkup } from '#common/safety/markup';
 import type { SpaceTimeChart } from '#reports/trace-charts';
@@ -5,6 +10,7 @@ import { type CausalOrder, eventName, ownCounter } from '../causality/causal-ord
 import { label } from './layout.ts';
 
 const MAX_EVENTS = 2000;
+/** The layout in pixels: the left margin, a column's width, a row's height and the top margin. */
 const LEFT = 80;
 const COLUMN = 170;
 const ROW = 22;
@@ -72,6 +78,7 @@ export function drawSpaceTime(chart: SpaceTimeChart): string {
 /** A space-time diagram as text: one column per host, and one row per event with the senders of what it received. */
 export function writeSpaceTime(order: CausalOrder, maxBytes: number): string {
   const received = Map.groupBy(order.messages, ({ to }) => to);
+  // The columns together take about 100 characters, and each takes 3 to 12.
   const width = Math.max(3, Math.min(12, Math.floor(100 / Math.max(1, order.hosts.length))));
   const cell = (text: string): string => text.slice(0, width - 1).padEnd(width);
   const lines = [order.hosts.map((host) => cell(label(host))).join('')];

@@ -1,3 +1,8 @@
+/**
+ * Draws a trace as text for an answer: a timeline of bars, or a Mermaid sequence diagram. The *critical path* is the
+ * chain of spans that the trace waited for.
+ */
+
 import { sumBy } from '#common/counting';
 import { counted } from '#common/plural';
 import { callerName } from '#formats/logs/requests/wire-replies';
@@ -8,6 +13,7 @@ import { type DescribedTrace, timeExtent } from '../describe-trace.ts';
 import { isUnanswered, type ServiceGraph } from '../service-graph.ts';
 import { chooseSpans, criticalSections, label } from './layout.ts';
 
+/** The width of the time axis, in characters. */
 const BAR = 48;
 /** A rough upper bound on the size of a line. */
 const LINE_BYTES = 130;
@@ -73,7 +79,10 @@ export function drawSequence(described: DescribedTrace, graph: ServiceGraph, max
   return writeSequence(steps.length > 0 ? steps : [alone], hidden > 0 ? counted(hidden, 'span') : undefined);
 }
 
-/** The first messages on the wire, in the order of their delivery. A fold is drawn once. */
+/**
+ * Draws the first recorded network messages, in order of delivery. A *fold*, or group of similar messages between
+ * replicas, is drawn once.
+ */
 export function drawMessages({ first, count }: WireSpans, maxBytes: number): string {
   const shown = first.toSorted((a, b) => a.timeMs - b.timeMs).slice(0, maxLines(maxBytes));
   const arrows = shown.map(({ from, to, words, outcome, fault, held_ms, fold }) => ({

@@ -1,9 +1,12 @@
+/** Draws a trace's waterfall chart as a standalone SVG file, with one bar for each span. Sizes are in pixels. */
+
 import { counted } from '#common/plural';
 import { escapeMarkup } from '#common/safety/markup';
 import { formatDuration, serviceColors, type WaterfallChart, type WaterfallRow } from '#reports/trace-charts';
 import { label } from './layout.ts';
 
 const WIDTH = 1280;
+/** The width of the column of span names. */
 const LABELS = 380;
 /** Space to the right of the bars for the duration. */
 const MARGIN = 60;
@@ -11,6 +14,7 @@ const PLOT = WIDTH - LABELS - MARGIN;
 const ROW = 20;
 const BAR = 12;
 const TICKS = 7;
+/** The width of one character of the monospace font. */
 const CHAR = 7.3;
 const MAX_SERVICES = 24;
 

@@ -1,3 +1,8 @@
+/**
+ * Builds the data of a trace's waterfall chart, which has one bar for each span. The HTML page and the SVG file both
+ * draw it.
+ */
+
 import { formatDuration, type MicrosRange, type WaterfallChart } from '#reports/trace-charts';
 import type { SpanNode } from '#telemetry/spans/tree';
 import { type DescribedTrace, timeExtent } from '../describe-trace.ts';

@@ -1,4 +1,7 @@
-/** The answer of `reconstruct_trace` as a page of plain text. */
+/**
+ * Assembles the answer of `reconstruct_trace` as a *page* of plain text: a *verdict* that sums it up, sections of rows,
+ * and closing lines with follow-up calls.
+ */
 
 import { distinct } from '#common/collections';
 import type { Omission } from '#common/omission';
@@ -23,7 +26,7 @@ export const PAGE_BYTES = 8_000;
 const MAX_NAMES_CHARS = 120;
 
 /**
- * @param maxBytes with undefined, a section ends where further rows would add little
+ * @param maxBytes if undefined, the page has the default size and each section ends at its `usualRows`
  * @param call the arguments that a follow-up call repeats
  */
 export function buildPage(
@@ -64,7 +67,7 @@ export function buildPage(
   const path = answer.visualization?.path;
   const { analyze_flow, visualize, output_path, ...ofInput } = call;
   const next = overview?.firstId && traceCall({ ...ofInput, trace_id: overview.firstId });
-  // The page lists no ordinary traces, so it does not miss them either.
+  // The page never lists ordinary traces, so only failed and slow traces count as left out.
   const omissions = (answer.omissions ?? [])
     .map((omission) =>
       overview && omission.what === UNLISTED_TRACES ? { ...omission, count: overview.unlisted } : omission,
@@ -84,7 +87,7 @@ export function buildPage(
       root: answer.root,
       sections,
       closing,
-      // A page of the greatest size can only refer to a file, which holds spans.
+      // At the maximum size, the only way to see more is a diagram file, which needs spans.
       forMore: limit < MAX_ANSWER_BYTES || ofSpans ? traceCall(followUpCall(limit, call, answer)) : undefined,
     },
     limit,
@@ -96,7 +99,7 @@ function traceCall(args: Record<string, unknown>): SuggestedCall {
   return { tool: 'reconstruct_trace', arguments: args };
 }
 
-/** What kept the reading from being whole. Sampling spares a trace that was asked for. */
+/** Says why the result is partial, if it is. Sampling does not affect a trace that was requested by id. */
 function describeLimit({
   loaded: { unread, spanFiles, store, droppedRecords },
   answer,

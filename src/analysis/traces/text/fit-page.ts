@@ -1,4 +1,7 @@
-/** Fits the sections of a page into an answer, and prints them. */
+/**
+ * Fits the text answer of `reconstruct_trace`, its *page*, into `max_bytes`, and prints it. A page has a *verdict* that
+ * sums it up, sections of rows, and closing lines.
+ */
 
 import { partitionPoint } from '#common/binary-search';
 import { memoize, tally } from '#common/collections';
@@ -20,7 +23,7 @@ interface Draft {
   readonly root: string;
   readonly sections: readonly Section[];
   readonly closing: readonly Closing[];
-  /** The call that shows the rows without room. */
+  /** The call that shows the rows that did not fit. */
   readonly forMore: SuggestedCall | undefined;
 }
 
@@ -29,7 +32,7 @@ export interface TextPage extends Pick<Draft, 'verdict' | 'root' | 'closing'> {
   readonly sections: readonly (Pick<Section, 'title' | 'isAdvice'> & { lines: readonly string[] })[];
 }
 
-/** The most of an answer for the verdict, which stands in it twice, and for one call. */
+/** The largest share of an answer for the verdict, which appears twice, and for one suggested call. */
 const SHARE = { verdict: 1 / 8, call: 1 / 6 };
 /** No row is shorter, which bounds the rows worth trying. */
 const MIN_ROW_BYTES = 20;
@@ -79,7 +82,7 @@ export function fitPage(draft: Draft, maxBytes: number, isUsual: boolean): TextP
     };
   };
   const fits = (page: TextPage): boolean => jsonBytes(pageAnswer(page)) <= maxBytes;
-  // A page without omissions lacks their lines, so it may fit although a shorter one does not.
+  // A complete page needs no "Left out" line, so it may fit although a page with fewer rows does not.
   const whole = layOut(turns.length);
   if (fits(whole)) return whole;
   const page = layOut(partitionPoint(turns.length, (rows) => fits(layOut(rows + 1))));

@@ -1,4 +1,7 @@
-/** Folds the repeated calls of a trace, with all that lies below them. */
+/**
+ * *Folds* the repeated calls of a trace: spans that do the same with the same result become one row of the text tree,
+ * and their children are folded together in turn. The *critical path* is the chain of spans that the trace waited for.
+ */
 
 import { sumBy } from '#common/counting';
 import { median } from '#common/statistics/quantile';
@@ -19,10 +22,17 @@ export interface SpanGroup {
   readonly isCritical: boolean;
 }
 
+/** The fewest similar children of one span that are folded. Under a folded row, any number are. */
 const MIN_REPEATS = 3;
-/** A repeat stays apart if it took this many times the median, and this share of the trace: 900 ms among calls of 4 ms. */
+/**
+ * A repeat keeps its own row if it exceeds both this multiple of the median and this share of the trace, like a call of
+ * 900 ms among calls of 4 ms.
+ */
 const OUTLIER = { factor: 5, share: 0.05 };
-/** The steps of an agent differ in their content, and their order tells the story. So a short run is not folded. */
+/**
+ * The steps of an AI agent differ in content, and their order matters. They are not folded in a trace of up to this
+ * many spans.
+ */
 const MAX_UNFOLDED_STEPS = 60;
 
 /** The rows of a trace, in preorder. There is no recursion, so any depth works. */

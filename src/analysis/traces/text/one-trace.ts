@@ -1,4 +1,7 @@
-/** The verdict and the sections for one trace. */
+/**
+ * The text answer of `reconstruct_trace` for one trace: the *verdict*, a few sentences on what failed and where the
+ * time went, and the sections below it. The *key spans* are the few spans that explain the trace.
+ */
 
 import { distinct, maxBy } from '#common/collections';
 import { sumBy } from '#common/counting';
@@ -19,7 +22,7 @@ import { SpanTree } from './span-tree.ts';
 
 /** Exporters round times by up to this much. */
 const ROUNDING_US = 1000;
-/** The rows of the tree show these. */
+/** The anomalies that the rows of the tree already show. */
 const SHOWN_IN_TREE: ReadonlySet<TraceAnomaly['type']> = new Set([
   'error-origin',
   'n-plus-1',
@@ -41,7 +44,7 @@ export function describeOneTrace(
   const tree = new SpanTree(described, labels);
   const key = keySpans(described);
   const { items, ...logs } = listLogs(described.tree, key, found.loaded.records, MAX_LOG_ROWS);
-  // The problems of agents lead the verdict, and what their tools returned is no evidence.
+  // If AI agents had problems, those lead the verdict. The errors that their tools returned are not evidence.
   const errors = !found.answer.agent_problems && describeErrors(described, labels);
   const verdict = [describeRoot(described, labels), errors, describeTime(described, tree, labels)];
   return {
@@ -81,6 +84,7 @@ function describeRoot({ tree, detail }: DescribedTrace, labels: SpanLabels): str
   return `${name} ${took}${result ?? ''}${isOutlasted(root, detail) ? `; the whole trace lasts ${lasts}` : ''}.`;
 }
 
+/** Whether the whole trace lasts noticeably longer than its root span: by over 10%, plus rounding. */
 function isOutlasted(root: SpanNode, { duration_ms }: DescribedTrace['detail']): boolean {
   return 1000 * duration_ms > 1.1 * durationUs(root) + ROUNDING_US;
 }
@@ -114,7 +118,10 @@ function describeErrors({ tree: { nodes, roots } }: DescribedTrace, labels: Span
     .join(' ');
 }
 
-/** Follows the failed child that ended last, of those that their parent waited for and did not survive. */
+/**
+ * The span in which an error began. At each level, it follows the last failed child whose error the parent waited for
+ * and passed on.
+ */
 function originOf(top: SpanNode, labels: SpanLabels): SpanNode {
   let origin = top;
   for (;;) {
@@ -133,7 +140,7 @@ function originOf(top: SpanNode, labels: SpanLabels): SpanNode {
 }
 
 function describeTime({ tree, detail }: DescribedTrace, { groups }: SpanTree, labels: SpanLabels): string {
-  // What seems to be self time may be a wait for one of these.
+  // With several roots, apparent self time may really be a wait for a span whose link to its parent is missing.
   if (tree.roots.length > 1) return `${counted(tree.roots.length, 'span')} have no parent in the trace.`;
   const totalUs = sumBy(groups, ({ criticalUs }) => criticalUs);
   const top = maxBy(groups, ({ criticalUs }) => criticalUs);

@@ -1,4 +1,7 @@
-/** The verdict and the sections for several traces. */
+/**
+ * The text answer of `reconstruct_trace` for several traces: the *verdict* that sums them up, the failed and slow
+ * traces, where errors began, the totals by operation, and the tree of the top trace.
+ */
 
 import { distinct, firstOfEach, maxBy, memoize } from '#common/collections';
 import { columns, milliseconds } from '#common/format-numbers';
@@ -32,7 +35,7 @@ const USUAL_ROWS = { operations: 15, tree: 25 };
 const MIN_SUSPECT_SCORE = 0.5;
 /** Fewer traces of a root operation have no median worth stating. */
 const MIN_ALIKE = 3;
-/** A trace is slow from this multiple of its median on. */
+/** A trace is slow if it exceeds this multiple of the median of its root operation. */
 const SLOW_FACTOR = 1.5;
 
 /** `firstId` is that of the trace whose tree is shown. `unlisted` counts the failed and slow traces beyond `limit`. */

@@ -1,4 +1,4 @@
-/** What the page calls a span, and how it words its failure. */
+/** The names of spans and the wording of their errors in the text answer of `reconstruct_trace`. */
 
 import { memoize } from '#common/collections';
 import type { Annotations } from '#telemetry/spans/readers/span-annotations';
@@ -12,7 +12,7 @@ import { classifyCall } from '../usual-work.ts';
 
 /** The attributes of all spans are read for a trace up to this size. */
 export const MAX_ANNOTATED_SPANS = 1000;
-/** The store keeps 300 characters of a message, so a longer one always ends in the mark of an omission. */
+/** Below the 300 characters that the span store keeps, so a message that was cut there always ends in `…`. */
 export const MAX_MESSAGE_CHARS = 240;
 const MAX_NAME_CHARS = 100;
 
@@ -25,7 +25,7 @@ export class SpanLabels {
     this.#annotations = nodes.length <= MAX_ANNOTATED_SPANS ? annotations : undefined;
   }
 
-  /** Its operation without ids. A span named only `GET` or `SELECT` gets its route or its statement. */
+  /** A span's operation without ids. A span named only `GET` or `SELECT` gets its route or its statement. */
   readonly operationOf = memoize((node: SpanNode): string => {
     const { span } = node;
     const attributes = this.#attributesOf(span);
@@ -33,7 +33,7 @@ export class SpanLabels {
     return this.#operations.ofSpan(span.service, span.operation, call).name;
   });
 
-  /** The service and the operation of spans that do the same. Ids stay if all have the same. */
+  /** The service and operation of similar spans. Ids in the name are kept if all the spans have the same name. */
   nameOf(nodes: readonly [SpanNode, ...SpanNode[]]): string {
     const [first] = nodes;
     const { service, operation } = first.span;
@@ -43,7 +43,7 @@ export class SpanLabels {
     return `${label(service, 60)} ${label(isOwn ? operation : general, MAX_NAME_CHARS)}`.trim();
   }
 
-  /** Its HTTP status, if that is one of an error. */
+  /** A span's HTTP status, if it is 400 or above. */
   badStatusOf({ span }: SpanNode): number | undefined {
     const status = statusOf(this.#attributesOf(span));
     return status >= 400 ? status : undefined;
@@ -60,7 +60,10 @@ export function quoteMessage(message: string | undefined, maxChars = MAX_MESSAGE
   return message ? `: "${label(message, maxChars)}"` : '';
 }
 
-/** A message without its numbers and ids, which tells one error from another. */
+/**
+ * A message with `*` for each word that has a digit, to group equal errors. Three-digit numbers stay, since they may be
+ * HTTP statuses.
+ */
 export function errorKindOf(message = ''): string {
   return message.replace(/\S+/g, (word) => (/\d/.test(word) && !/^\W?\d{3}\W?$/.test(word) ? '*' : word));
 }

@@ -1,4 +1,7 @@
-/** The tree of a trace as rows of text. */
+/**
+ * Prints the tree of a trace as rows of text, one for each span or group of repeated spans. If not all rows fit, those
+ * with errors or with time on the *critical path* (the chain of spans that the trace waited for) are kept first.
+ */
 
 import { distinct, memoize } from '#common/collections';
 import { highestFirst, sumBy } from '#common/counting';
@@ -20,7 +23,7 @@ import { MAX_MESSAGE_CHARS, type SpanLabels } from './span-labels.ts';
 const MAX_INDENT = 16;
 /** A row brings this many of its ancestors with it. */
 const MAX_ANCESTORS = 20;
-/** So many rows come before any ancestors, so that a small page has them. */
+/** This many top rows are chosen before any ancestors, so that even a small page has them. */
 const LEADING_ROWS = 5;
 /** More rows than any page has room for. */
 const MAX_ROWS = 1000;
@@ -55,7 +58,7 @@ export class SpanTree implements Section {
     this.title = ` ${columns(['start', 'took', 'self'])}(ms; * critical path${folds})`;
   }
 
-  /** A line stands for each stretch of rows that is left out. */
+  /** The `count` most important rows in tree order, with one line for each stretch of rows that is left out. */
   lines(count: number): string[] {
     const shown = new Set(this.#byPriority.slice(0, count));
     const lines: string[] = [];
@@ -103,7 +106,7 @@ export class SpanTree implements Section {
     ].join('');
   });
 
-  /** A message that a failed child has too is shown there. */
+  /** The status and error of a row. A message that a failed child also has is shown only in the child's row. */
   #describeResult(members: SpanGroup['members']): string {
     const [first] = members;
     const { error, message } = first.span;
@@ -145,8 +148,9 @@ function describeHidden(hidden: readonly SpanGroup[]): string {
 }
 
 /**
- * The first root, and then the rows by their worth, each with its nearest ancestors. A row is worth its time on the
- * critical path, its duration, and an error that begins in it.
+ * Orders rows by importance: the first root, then the others, each with its nearest ancestors. An error that begins in
+ * a row weighs as much as a tenth of the trace on the critical path. Self time weighs a hundredth as much as critical
+ * time, and mainly breaks ties.
  */
 function prioritize(groups: readonly SpanGroup[], { detail, problemIds }: DescribedTrace): SpanGroup[] {
   const totalUs = 1 + 1000 * detail.duration_ms;

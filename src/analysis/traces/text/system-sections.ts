@@ -1,4 +1,7 @@
-/** The sections about all traces of the input: suspects, agents, clocks and flows. */
+/**
+ * The sections of the text answer of `reconstruct_trace` that go beyond one span tree: suspect services, AI agents,
+ * clock skew, and *flows* (the messages between services).
+ */
 
 import type { RowOf } from '#common/answer-fields';
 import { counted } from '#common/plural';
@@ -8,7 +11,7 @@ import { flowTreeLines } from '../render/flow-diagrams.ts';
 import { label } from '../render/layout.ts';
 import { listSection, type Section } from './section.ts';
 
-/** Suspects are about all traces, so the page of one has them only if a comparison was asked for. */
+/** Suspects come from all traces, so by default the page of one trace shows them only if a baseline was given. */
 export function suspectSection(
   { suspects = [], summary, trace }: TraceAnswer,
   hasBaseline: boolean,

@@ -1,4 +1,7 @@
-/** The verdict and the sections for logs with vector clocks. */
+/**
+ * The text answer of `reconstruct_trace` for logs with vector clocks: a *verdict* that sums them up, and sections. An
+ * *execution* is one run of the system, and a *motif* is a pattern of messages, such as a broadcast.
+ */
 
 import { sumBy } from '#common/counting';
 import { counted } from '#common/plural';
