@@ -1,4 +1,7 @@
-/** Finds the descendants of a command on Linux and macOS: by their process group, and by a mark that they inherit. */
+/**
+ * Finds the descendants of a command on Linux and macOS: by their process group, and by a mark that they inherit. The
+ * mark is a random id. It finds daemons that have left the group, so that they can be ended too.
+ */
 
 import { openSync, readdirSync, unlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -14,10 +17,13 @@ export const MARK = 'DSDEBUG_RECORDING';
  * its name. Shell scripts use the descriptors up to 9.
  */
 export const MARK_FD = 19;
-/** The form in which the `ps` of both macOS and Linux adds the environment to each command line. */
+/** The option with which the `ps` of both macOS and Linux adds the environment to each command line. */
 export const WITH_ENVIRONMENT = 'eww';
 
-/** Opens a new file that is deleted at once. Undefined without `/proc` or a folder for it, and only the variable marks. */
+/**
+ * Opens a file named after the mark, and deletes it at once. Undefined without `/proc` or a temporary folder; the
+ * variable is then the only mark.
+ */
 export function openMarker(mark: string): number | undefined {
   if (statOf('self') === undefined) return undefined;
   const path = join(tmpdir(), mark);
@@ -28,13 +34,16 @@ export function openMarker(mark: string): number | undefined {
   });
 }
 
-/** Needs Linux's `/proc`. */
+/** Whether a process has the mark, as an open file or in its environment. Needs Linux's `/proc`. */
 export function isMarked(pid: string, mark: string): boolean {
   const hasMarker = readProcLink(`${pid}/fd/${MARK_FD}`)?.includes(mark);
   return hasMarker || readProc(`${pid}/environ`).includes(`${MARK}=${mark}`);
 }
 
-/** Most processes are older than this one, and need not be read again. An id is taken to keep its process for this long. */
+/**
+ * A process that is older than this one cannot be a descendant. Its id is skipped for this long, after which the id
+ * may have been reused.
+ */
 const OLDER_MS = 2_000;
 const older = { pids: new Set<string>(), untilMs: 0 };
 

@@ -14,11 +14,11 @@ interface Stat {
   readonly isForked: boolean;
   readonly startTicks: number;
   readonly isThread: boolean;
-  /** The processor time of the children that it has waited for, with theirs. */
+  /** The processor time of the children that the process has waited for, including their descendants. */
   readonly childrenMs: number;
 }
 
-/** Empty if it cannot be read. @param path below `/proc` */
+/** The text of a file, or an empty text if it cannot be read. @param path below `/proc` */
 export function readProc(path: string): string {
   return orUndefined(() => readFileSync(`/proc/${path}`, 'utf8')) ?? '';
 }

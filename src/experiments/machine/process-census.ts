@@ -1,4 +1,7 @@
-/** Notices the processes that start on Linux, also those that live for only a few milliseconds. */
+/**
+ * Notices the processes that start on Linux, also those that live for only a few milliseconds. It follows the
+ * members, which are the processes of a command and their children, and reports each program that a member runs.
+ */
 
 import { statSync } from 'node:fs';
 import { basename } from 'node:path';
@@ -7,7 +10,7 @@ import type { ProcessSample } from '../events/source.ts';
 import { orUndefined } from './or-undefined.ts';
 import { readProc, readProcLink, statOf } from './proc-files.ts';
 
-/** The most ids that one look examines. A machine that starts more is too busy to follow. */
+/** The most new process ids that one update examines. A machine that starts more processes is too busy to follow. */
 const MAX_NEW = 500;
 /** A process is looked at again for this long, since a shell or a launcher may become another program. */
 const YOUNG_MS = 1_000;
@@ -15,11 +18,14 @@ const YOUNG_MS = 1_000;
 export class ProcessCensus {
   readonly #onProcessSample: (sample: ProcessSample) => void;
   readonly #listMembers: () => readonly number[];
-  /** The program that each member runs, and when it was first seen to. */
+  /** The program that each member runs, and when that program was first seen. */
   readonly #members = new Map<number, { program: string; sinceMs: number }>();
   #lastPid = lastPid();
 
-  /** @param listMembers the processes of interest, to which their children are added @param onProcessSample gets each program that one runs */
+  /**
+   * @param listMembers the processes of interest, to which their children are added
+   * @param onProcessSample gets each program that a member runs
+   */
   constructor(listMembers: () => readonly number[], onProcessSample: (sample: ProcessSample) => void) {
     this.#listMembers = listMembers;
     this.#onProcessSample = onProcessSample;
@@ -32,7 +38,10 @@ export class ProcessCensus {
     return pids;
   }
 
-  /** It is cheap, since the kernel tells the latest id and hands them out in order. */
+  /**
+   * Looks at new processes and young members. This is cheap, since the kernel hands out ids in order and tells the
+   * latest.
+   */
   update(): void {
     const [from, to] = [this.#lastPid, lastPid()];
     this.#lastPid = to;
@@ -54,7 +63,7 @@ export class ProcessCensus {
     const [file, line] = [readProcLink(`${pid}/exe`), readProc(`${pid}/cmdline`)];
     if (file === undefined || line === '' || known.program === file + line) return;
     const [environment, uid] = [readProc(`${pid}/environ`), orUndefined(() => statSync(`/proc/${pid}`).uid)];
-    // While it ends, or becomes another program, the files do not belong together.
+    // While a process ends or starts another program, the files just read may describe different programs.
     if (readProcLink(`${pid}/exe`) !== file || readProc(`${pid}/cmdline`) !== line) return;
     this.#members.set(pid, { program: file + line, sinceMs: performance.now() });
     const pairs = environment

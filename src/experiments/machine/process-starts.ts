@@ -1,10 +1,10 @@
-/** What some processes run, and since when. */
+/** Reads the command line and the start time of processes, from Linux's `/proc` or else from `ps`. */
 
 import { readProc, statOf } from './proc-files.ts';
 import { outputNow } from './programs.ts';
 
 const TICK_MS = 10;
-/** In `[[DD-]HH:]MM:SS`, from the right. */
+/** The seconds in each field of the elapsed time that `ps` prints, `[[DD-]HH:]MM:SS`, from the right. */
 const SECONDS = [1, 60, 3_600, 86_400];
 
 export interface ProcessStart {
@@ -13,7 +13,7 @@ export interface ProcessStart {
   readonly startMs: number;
 }
 
-/** Those that have ended are left out. */
+/** Processes that have ended are left out. */
 export function startsOf(pids: readonly number[]): ProcessStart[] {
   const [uptime, nowMs] = [readProc('uptime'), performance.now()];
   if (uptime !== '')

@@ -5,7 +5,7 @@ import { errorCode } from '#common/errors';
 import { orUndefined } from './or-undefined.ts';
 import { statOf } from './proc-files.ts';
 
-/** Only Linux tells of one that its parent has not waited for yet. */
+/** Whether a process has ended. Only on Linux does that include a zombie, which its parent has not waited for yet. */
 export function hasEnded(pid: number): boolean {
   try {
     process.kill(pid, 0);
@@ -15,7 +15,10 @@ export function hasEnded(pid: number): boolean {
   return statOf(pid)?.isZombie ?? false;
 }
 
-/** The real paths of the files that it has open for writing. Undefined without Linux's `/proc`, and for a process that has ended. */
+/**
+ * The real paths of the files that a process has open for writing. Undefined without Linux's `/proc`, and for a
+ * process that has ended.
+ */
 export function filesWrittenBy(pid: number): Set<string> | undefined {
   const links = orUndefined(() => readdirSync(`/proc/${pid}/fd`))?.map((fd) => `/proc/${pid}/fd/${fd}`);
   // A link has the permissions of its descriptor.

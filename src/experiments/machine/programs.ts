@@ -1,4 +1,7 @@
-/** Runs programs of the operating system, such as those with which one without `/proc` tells about its processes. */
+/**
+ * Runs helper programs of the operating system, such as `ps` and `lsof` where there is no `/proc`, and shells that
+ * clean up after this process.
+ */
 
 import { execFile, execFileSync, spawn } from 'node:child_process';
 import { join } from 'node:path';
@@ -29,7 +32,7 @@ export function outputNow(program: string, args: readonly string[]): string | un
 
 /**
  * Runs a shell script once this process has ended, even by SIGKILL. Without `/bin/sh`, as on Windows, nothing runs.
- * @returns a function that calls this off
+ * @returns a function that cancels the script
  */
 export function runAfterExit(script: string, ...args: string[]): () => void {
   // The shell's input closes with this process. In a session of its own, it gets no Ctrl-C.
@@ -41,7 +44,9 @@ export function runAfterExit(script: string, ...args: string[]): () => void {
   return () => void (watcher.pid !== undefined && watcher.kill('SIGKILL'));
 }
 
-/** Lets a burst of calls share a few readings. Each call gets one that began after it. */
+/**
+ * Wraps a slow read so that concurrent calls share it. Each call gets the result of a read that began after the call.
+ */
 export function sharedReading<Result>(read: () => Promise<Result>): () => Promise<Result> {
   let last: Promise<unknown> = Promise.resolve();
   let next: Promise<Result> | undefined;

@@ -1,4 +1,7 @@
-/** The shell that runs the lines of a system: `sh`, or on Windows `cmd.exe`. */
+/**
+ * Adapts and checks the command lines of services and tests for the shell that runs them: `sh`, or on Windows
+ * `cmd.exe`.
+ */
 
 import { UserError } from '#common/user-error';
 

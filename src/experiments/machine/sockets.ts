@@ -1,4 +1,4 @@
-/** The sockets of this machine, as Linux lists them in `/proc`. Other systems have none there. */
+/** Lists the sockets of this machine from Linux's `/proc`. On other systems the lists are empty. */
 
 import { readdirSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
@@ -7,7 +7,7 @@ import { orUndefined } from './or-undefined.ts';
 import { readProc, readProcLink } from './proc-files.ts';
 import { sharedReading } from './programs.ts';
 
-/** The kernel lists a connection as `TIME_WAIT` for a minute after it was closed. */
+/** The codes of TCP states in `/proc/net/tcp`. A closed connection stays in `TIME_WAIT` for a minute. */
 export const [ESTABLISHED, TIME_WAIT, LISTENING] = ['01', '06', '0A'];
 
 export interface SocketRow {
@@ -31,7 +31,10 @@ function parseSockets(table: string): SocketRow[] {
     });
 }
 
-/** The kernel may take long to list them, and messages must go on meanwhile. Callers in a burst share a reading. */
+/**
+ * Reads a table of sockets asynchronously, because the kernel may be slow and messages must keep flowing. Concurrent
+ * callers share a read.
+ */
 const readerOf = memoize((name: string) =>
   sharedReading(async () => parseSockets(await readFile(`/proc/net/${name}`, 'latin1').catch(() => ''))),
 );
@@ -40,12 +43,12 @@ export function readSockets(table: 'tcp' | 'tcp6' | 'udp' | 'udp6'): Promise<Soc
   return readerOf(table)();
 }
 
-/** Those of IPv4 and IPv6. */
+/** The sockets of both IPv4 and IPv6. */
 export async function listSockets(protocol: 'tcp' | 'udp'): Promise<SocketRow[]> {
   return (await Promise.all([readSockets(protocol), readSockets(`${protocol}6`)])).flat();
 }
 
-/** The same for TCP, before anything else can happen. */
+/** Lists the TCP sockets synchronously, so that this process forwards nothing meanwhile. */
 export function listSocketsNow(): SocketRow[] {
   return ['tcp', 'tcp6'].flatMap((name) => parseSockets(readProc(`net/${name}`)));
 }

@@ -1,15 +1,23 @@
-/** The temporary folders of an experiment. They also go when this process exits, and soon after it is killed. */
+/**
+ * A temporary folder of an experiment that is removed in every case: on disposal, when this process exits, or by a
+ * watcher shell soon after this process is killed.
+ */
 
 import { TemporaryFolder } from '#common/temporary-folder';
 import { orUndefined } from './or-undefined.ts';
 import { runAfterExit } from './programs.ts';
 
-/** The processes that use the folder are being ended at the same time, and may write to it until then. */
+/**
+ * The watcher's script. It removes the folder twice, after 2 and 5 seconds, because processes that are still being
+ * ended may write to it.
+ */
 const REMOVE = 'for pause in 2 3; do sleep $pause; rm -rf -- "$1"; done';
 
 const open = new Set<TemporaryFolder>();
 
-/** Their watchers stay, since the services outlive this process by a moment. */
+/**
+ * Removes the open folders at exit. Their watchers keep running, since the services outlive this process by a moment.
+ */
 function removeAll(): void {
   for (const folder of open) orUndefined(() => folder[Symbol.dispose]());
 }

@@ -1,4 +1,7 @@
-/** The processes of Windows, which has parents but no groups. */
+/**
+ * Lists processes and ends process trees on Windows. Windows has no process groups, so descendants are found through
+ * their parents, by the script in `windows-script.ts`.
+ */
 
 import { spawn } from 'node:child_process';
 import { inSystem32, outputNow, outputOf } from './programs.ts';
@@ -14,17 +17,17 @@ export interface WindowsProcess {
 /** Tells a process from the others that have had its id. */
 export interface Lifetime {
   readonly pid: number;
-  /** It was created between these times. */
+  /** The process was created between `fromMs` and `bornMs`. */
   readonly fromMs: number;
   readonly bornMs: number;
   /** When it was seen to have exited. */
   readonly untilMs: number | undefined;
 }
 
-/** The rows of the script's `list`, for a machine whose policy forbids scripts. */
+/** Prints the same rows as the script's `list`, for a machine whose policy forbids scripts. */
 const LIST_IN_POWERSHELL = `Get-CimInstance Win32_Process | % { $_.ProcessId, $_.ParentProcessId, 0, [uri]::EscapeDataString([string]$_.CommandLine) -join ' ' }; '${DONE}'`;
 
-/** By their ids. Empty if they cannot be listed. */
+/** All processes by their ids. Empty if they cannot be listed. */
 export async function listProcesses(): Promise<Map<number, WindowsProcess>> {
   const powerShell = inSystem32('WindowsPowerShell\\v1.0\\powershell.exe');
   const rows =
@@ -44,7 +47,7 @@ export async function endTree(root: Lifetime): Promise<boolean> {
   return ended === undefined ? taskkill(root) : ended.length > 0;
 }
 
-/** Like `endTree`, and done when it returns. */
+/** Like `endTree`, but synchronous. */
 export function endTreeNow(root: Lifetime): void {
   const script = scriptFile();
   if (!(script && rowsOf(outputNow(inSystem32('cscript.exe'), hostArguments(script, endWords(root))))))
@@ -62,7 +65,7 @@ export function watchTree(root: Lifetime): () => void {
     const watcher = spawn(inSystem32('cmd.exe'), ['/d', '/v:off', '/s', '/c', line], {
       env: { ...process.env, HOST: inSystem32('cscript.exe'), SCRIPT: script },
       stdio: ['pipe', 'ignore', 'ignore'],
-      // Any other child ends with this process, or gets its Ctrl-C.
+      // A child that is not detached would end with this process, or get its Ctrl-C.
       detached: true,
       windowsHide: true,
       windowsVerbatimArguments: true,
@@ -82,7 +85,7 @@ function endWords({ pid, fromMs, bornMs, untilMs = Infinity }: Lifetime): string
   return ['end', pid, fromMs, bornMs, untilMs].map(String);
 }
 
-/** It needs no script, but finds descendants only through parents that still run. */
+/** The fallback without the script. `taskkill` finds descendants only through parents that still run. */
 function taskkill({ pid, untilMs }: Lifetime): boolean {
   return (
     untilMs === undefined &&

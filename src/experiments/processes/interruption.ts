@@ -1,4 +1,7 @@
-/** The signals with which a user, or a caller that cancels, ends an experiment. */
+/**
+ * Passes the signals with which a user or a canceling caller ends an experiment on to the parts that run its
+ * processes.
+ */
 
 /** Compose stops at the first Ctrl-C and kills at the second, so only the third is replaced with SIGKILL. */
 const FORWARDED_SIGNALS = 2;

@@ -1,4 +1,8 @@
-/** Controls a process tree on Linux and macOS, with signals. */
+/**
+ * Controls a process tree, which is a command and all processes that it starts, on Linux and macOS. The processes are
+ * found by their process group and by a mark, a random id that they inherit. A watcher shell ends them if this
+ * process dies.
+ */
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -11,8 +15,8 @@ const KILL_MS = 5_000;
 const POLL_MS = 10;
 /**
  * Ends the process group `$1` and the processes with the mark `$2` once its standard input closes, which happens even if
- * this process is killed. They get `$3` seconds. One that a fault has stopped must be continued to get its signal.
- * The last line of the input says for how many seconds they run on before that.
+ * this process is killed. The processes get `$3` seconds between SIGTERM and SIGKILL. SIGCONT lets a process that a
+ * fault has paused receive its signal. The last line of the input is the number of seconds to wait before SIGTERM.
  */
 const WATCHER = `group=$1 mark=$2 pause=0
 while read line; do pause=$line; done
@@ -25,13 +29,16 @@ marked() {
 send() { kill -s $1 -- -$group $(marked); }
 [ $pause = 0 ] || { send CONT; sleep $pause; }
 send TERM; send CONT; sleep $3; send KILL`;
-/** The seconds that delayed operations get to happen, once this process has died. */
+/** The seconds in which operations that a fault has delayed may complete, after this process has died. */
 const CATCH_UP_S = 2;
 
 const watchers = new Set<ChildProcess>();
 let postponements = 0;
 
-/** Until the result is disposed of, the death of this process lets the delayed operations happen before any signal. */
+/**
+ * Until the result is disposed of, the watchers wait `CATCH_UP_S` after the death of this process before they end
+ * anything.
+ */
 export function postponeWatchers(): Disposable {
   const change = (by: number): void => {
     postponements += by;

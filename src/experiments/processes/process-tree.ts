@@ -1,4 +1,7 @@
-/** Starts a command so that all its processes can be found and ended. */
+/**
+ * Starts a command so that all its processes can be found and ended. They inherit a mark, a random id, which
+ * identifies even those that leave the command's process group.
+ */
 
 import type { ChildProcess, IOType, SpawnOptions } from 'node:child_process';
 import { randomUUID } from 'node:crypto';

@@ -1,4 +1,4 @@
-/** A process whose output is saved. */
+/** Saves the output of a running command in a log, and delays the report of its exit until that output is saved. */
 
 import type { Readable } from 'node:stream';
 import { finished } from 'node:stream/promises';
@@ -51,7 +51,7 @@ export function recordOutput(tree: ProcessTree, log: OutputLog, show?: Show): Re
   };
 }
 
-/** A slow reader of the output, for which the stream is paused, is waited for however long it takes. */
+/** Waits up to `waitMs` for a stream to end, and for as long as the stream is paused for a slow reader. */
 async function waitForEnd(stream: Readable, ended: Promise<void>, waitMs: number): Promise<void> {
   do await Promise.race([ended, sleep(waitMs, undefined, { ref: false })]);
   while (stream.isPaused() && !stream.destroyed);

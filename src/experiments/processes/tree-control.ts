@@ -1,3 +1,8 @@
+/**
+ * The interface for controlling a process tree: a command and all processes that it starts. `posix-tree.ts` and
+ * `windows-tree.ts` implement it.
+ */
+
 import { constants } from 'node:os';
 import type { Ending } from '#formats/files/recording-manifest';
 import type { Owner } from '../taps/socket-owner.ts';
@@ -7,21 +12,25 @@ export interface TreeControl {
   exited: Promise<Ending>;
   /** Signals the command's process group, as a terminal does. Windows has no signals, and ends the processes. */
   signal(signal: NodeJS.Signals): void;
-  /** Also signals those that have left the group, before it returns. */
+  /** Also signals the processes that have left the group, before returning. */
   signalAll(signal: NodeJS.Signals): void;
-  /** Whether a process is one of them. */
+  /** Whether a process belongs to the tree. */
   has(owner: Owner): boolean;
-  /** The ids of those that are running. Empty on Windows. */
+  /** The ids of the tree's running processes. Empty on Windows. */
   pids(): number[];
-  /** Whether any of them is running. Undefined if the first has ended, and this machine cannot tell of the others. */
+  /**
+   * Whether any process of the tree is running. Undefined if the command has ended, and this machine cannot tell
+   * about its descendants.
+   */
   isRunning(): boolean | undefined;
   /** Ends what is still running, by force once its time to shut down is over. */
   stop(): Promise<Stop>;
 }
 
-/** `killed` if they did not shut down in time. */
+/** How `stop` went. `killed` means that the processes did not shut down in time. */
 export type Stop = 'had ended' | 'stopped' | 'killed';
 
+/** A process that a signal ended gets the status that a shell reports: 128 plus the signal's number. */
 export function endingOf(code: number | null, signal: NodeJS.Signals | null | undefined): Ending {
   return signal ? { exit_status: 128 + constants.signals[signal], signal } : { exit_status: code ?? 0 };
 }

@@ -1,4 +1,7 @@
-/** Controls a process tree on Windows, where a process can only be ended by force. */
+/**
+ * Controls a process tree, which is a command and all processes that it starts, on Windows. A process can only be
+ * ended by force there. A watcher shell ends the tree if this process dies.
+ */
 
 import type { ChildProcess } from 'node:child_process';
 import { endTree, endTreeNow, type Lifetime, watchTree } from '../machine/windows-processes.ts';
@@ -39,7 +42,7 @@ export function controlDescendants(
     exited: new Promise((resolve) =>
       child.once('exit', (code) => {
         root = { ...root, untilMs: Date.now() + CLOCK_MS };
-        // From now on its id may be that of another process, whose children the watcher must spare.
+        // From now on another process may reuse the child's id, and the watcher must spare that process's children.
         if (endedBy === undefined) {
           unwatch?.();
           unwatch = watchTree(root);

@@ -1,4 +1,8 @@
-/** What HTTP/1.1, HTTP/2 and WebSocket share: bodies, their compression, and the meaning of heads. */
+/**
+ * What HTTP/1.1, HTTP/2 and WebSocket share: collects the start of a body, decompresses it, and turns it into words
+ * with secrets masked. The words of a message are its printable text on one line, which logs show and by which faults
+ * select it.
+ */
 
 import { brotliDecompressSync, constants, unzipSync, type ZlibOptions, zstdDecompressSync } from 'node:zlib';
 import { REDACTED } from '#common/safety/secrets/redaction';
@@ -23,7 +27,7 @@ const DECOMPRESSORS = new Map<string, Decompress>([
 
 /** The start of a body that arrives in parts. */
 export class Body {
-  /** Of all parts, kept or not. */
+  /** The size of all parts, including those that were not kept. */
   size = 0;
   private parts: Buffer[] = [];
 
@@ -42,7 +46,7 @@ export class Body {
   }
 }
 
-/** Decompresses the bytes, or a start of them whose result is small enough. Undefined if they are not valid. */
+/** Decompresses the bytes or, if the result would be too large, a prefix of them. Undefined if they are not valid. */
 export function decompressStart(
   bytes: Buffer,
   decompress: Decompress,
@@ -80,19 +84,25 @@ function plainWords(bytes: Buffer): string {
   return `${words.slice(0, end)} ${REDACTED}`;
 }
 
-/** Whether bytes begin like no text: with control characters, or with the line feed that tags a Protocol Buffer's first field. */
+/**
+ * Whether bytes begin unlike text: with control characters, or with the line feed that tags a Protocol Buffer's first
+ * field.
+ */
 export function isBinary(bytes: Buffer): boolean {
   return /[^\t\n\r -\xff]|^\n/.test(bytes.toString('latin1', 0, SIGNATURE_BYTES));
 }
 
-/** Keys are looked for in more of the words than a log shows. */
+/** How many characters are searched for a key that names a secret, which is more than a log line shows. */
 const KEY_CHARS = 2_000;
-/** A key, from its first three letters that may be part of a word. */
+/**
+ * Matches a key, starting at three letters that could begin a word, so that stray binary bytes before it are skipped.
+ */
 const KEY = /(?:[A-Za-z][a-z]{2}|[A-Z]{3})[\w:/.-]*/g;
 
 /**
- * Where the words of binary content, such as a Protocol Buffer or an entry of Raft, first name a secret. Its fields are
- * not known, so any word after that may be the value. A word in a sentence is no key.
+ * The end of the first key that names a secret in the words of binary content, such as a Protocol Buffer or a Raft
+ * entry. The fields are not known, so any later word may be the value. A word within a sentence does not count as a
+ * key.
  */
 export function endOfSecretKey(bytes: Buffer, words: string): number | undefined {
   if (!isBinary(bytes)) return undefined;
@@ -106,7 +116,7 @@ export function endOfSecretKey(bytes: Buffer, words: string): number | undefined
   return undefined;
 }
 
-/** The words of a further part of a body, or its size if it has bytes but no words. Blank lines are nothing. */
+/** The words of a further part of a body, or its size if it has bytes but no words. Empty for blank lines. */
 export function partWords(bytes: Buffer, encoding: string | undefined): string {
   const isBlank = (byte: number): boolean => byte === 0x20 || byte === 0x0a || byte === 0x0d;
   return bodyWords(bytes, encoding) || (bytes.every(isBlank) ? '' : sizeWords(bytes.length));
@@ -127,7 +137,7 @@ function withoutSecretParts(words: string): string {
   return words.split(boundary).map(mask).join(boundary);
 }
 
-/** Whether a media type is one of responses that go on for long, whose head should not wait for the body. */
+/** Whether a media type is that of a long-lived response, whose head is reported without waiting for the body. */
 export function isStreamType(type = ''): boolean {
   return /event-stream|ndjson|jsonl|json-seq|stream\+json|stream=|x-mixed-replace/.test(type);
 }

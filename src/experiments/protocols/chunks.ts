@@ -1,4 +1,7 @@
-/** Bytes of no known protocol: each chunk is a message, with its size and its printable words. */
+/**
+ * The fallback for a connection of no known protocol: each chunk of bytes is a message, shown as its size and its
+ * printable words. What a client sends after a login keyword is masked, and encrypted traffic is shown by size only.
+ */
 import { REDACTED } from '#common/safety/secrets/redaction';
 import type { Dissector, Message, Side } from './dissector.ts';
 import { joinWords, sizeWords, wordsOf } from './words.ts';

@@ -1,6 +1,7 @@
 /**
- * One connection, whichever source sees its bytes: their messages, the request that each reply answers, and how the
- * requests end that never get one.
+ * Turns the messages of one connection into events of the journal, the run's list of events, whether a proxy or a
+ * preload sees the bytes. It links each reply to its request, and notes how the requests end that never get a reply.
+ * The dissector is what splits the bytes into messages.
  */
 
 import { nowMs } from '../clock.ts';
@@ -24,7 +25,7 @@ interface Exchange {
   readonly request: Event;
   readonly deadlineMs: number | undefined;
   readonly progress: Progress;
-  /** Set once it has turned out that its time is no latency. */
+  /** Set once the exchange turns out to be a stream, so that its duration is not reported as latency. */
   isLong?: boolean;
   wasHeld?: boolean;
 }
@@ -49,10 +50,10 @@ export class Connection {
   readonly actor: Actor;
   readonly #network: Network;
   readonly #exchanges = new WeakMap<Message, Exchange>();
-  /** Those whose request was delivered, and whose reply was not. */
+  /** The exchanges whose request was delivered, and whose reply was not. */
   readonly #open = new Set<Exchange>();
 
-  /** @param isUnderway whether it is seen only from a later request on */
+  /** @param isUnderway whether the connection was already open, so that its login was not seen */
   constructor(network: Network, names: Connection['names'], isUnderway = false) {
     this.dissector = dissect(isUnderway);
     this.#network = network;
@@ -70,7 +71,7 @@ export class Connection {
     if (outages.has(this.names)) for (const gate of gates) outages.whenOver(this.names, gate.hold());
   }
 
-  /** Takes each message of the dissector as it comes. @param known what only its source can tell */
+  /** Records that a message has arrived. @param known facts that only the message's source can tell */
   arrive(side: Side, message: Message, known?: Partial<EventFacts>): Event {
     const {
       words,
@@ -103,7 +104,7 @@ export class Connection {
     return event;
   }
 
-  /** Takes it again when it was delivered or cut. */
+  /** Records that a message was delivered, or lost to a cut connection. */
   depart(event: Event, message: Message, fate?: Fate): void {
     const { journal, answering } = this.#network;
     const exchange = this.#exchanges.get(message.request ?? message.cancels ?? message);
@@ -153,7 +154,9 @@ export class Connection {
   }
 }
 
-/** The time of an exchange is no latency if its answer has several parts, or either side's parts are far apart. */
+/**
+ * Marks an exchange as long if its answer has several parts, or the parts from either side are `MIN_WAIT_MS` apart.
+ */
 function follow(exchange: Exchange, isFromServer: boolean, isPart: boolean): void {
   const [{ progress, request }, timeMs] = [exchange, nowMs()];
   const sinceMs = isFromServer ? progress.begunMs : isPart ? request.timeMs : undefined;
@@ -161,12 +164,15 @@ function follow(exchange: Exchange, isFromServer: boolean, isPart: boolean): voi
   if (isPart && isFromServer) progress.begunMs ??= timeMs;
 }
 
-/** Whether its client may leave at any time. */
+/** Whether an exchange blocks or streams, so that its client may leave at any time without a failure. */
 function isStream({ request, progress }: Exchange): boolean {
   return request.wait === 'blocking' || progress.isSending || progress.begunMs !== undefined;
 }
 
-/** Whether a client that leaves at some time has waited in vain. */
+/**
+ * Whether a client that leaves at `timeMs` has timed out: its deadline has nearly passed, or it has waited
+ * `patienceMs` for a plain reply.
+ */
 function isGivenUp(exchange: Exchange, timeMs: number, patienceMs: number): boolean {
   const waitedMs = timeMs - exchange.request.timeMs;
   const isLate = waitedMs >= (exchange.deadlineMs ?? Infinity) * DEADLINE_SHARE;

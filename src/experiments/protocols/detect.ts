@@ -1,3 +1,8 @@
+/**
+ * Recognizes the protocol of a connection from its first bytes, and creates that protocol's parsers. RESP is the
+ * protocol of Redis, which also takes plain lines, called inline commands.
+ */
+
 import { AMQP_HEADER_BYTES, amqp, isAmqpHeader } from './brokers/amqp.ts';
 import { isKafkaRequest, kafka } from './brokers/kafka.ts';
 import { isMqttConnect, mqtt } from './brokers/mqtt.ts';
@@ -16,10 +21,14 @@ import { resp } from './resp.ts';
 const INLINE_COMMAND =
   /^(?:ping|auth|hello|info|monitor|select|multi|p?subscribe|config|client|acl|echo|keys|del|h[gs]et|[lr]push)(?: |$)/i;
 const SHARED_COMMAND = /^(?:GET|SET|INCR|DECR) /;
-/** Binary handshakes are told apart by this many bytes. */
+/** How many bytes are needed to recognize the CONNECT of MQTT. */
 const SIGNATURE_BYTES = 13;
 
-/** The protocols whose later requests look unlike their first. @param bytes one write of a client */
+/**
+ * For a connection whose start was not seen: recognizes MySQL and PostgreSQL, whose later requests look unlike their
+ * first.
+ * @param bytes one write of a client
+ */
 export function detectUnderway(bytes: Buffer): Protocol | undefined {
   if (isMongodbRequest(bytes) === true) return undefined;
   if (isMysqlCommand(bytes)) return mysql(true);
@@ -31,6 +40,7 @@ export function detect(side: Side, bytes: Buffer): Protocol | 'unknown' | 'undec
   const isStore = side === 'client' ? isMongodbRequest(bytes) : isMysqlGreeting(bytes);
   if (isStore === 'undecided') return isStore;
   if (isStore) return side === 'client' ? mongodb() : mysql();
+  // Kafka and PostgreSQL both begin with a small length of four bytes. The next four bytes tell them apart.
   if (side === 'client' && bytes[0] === 0 && !bytes[1]) {
     if (bytes.length < 8) return 'undecided';
     const isKafka = isKafkaRequest(bytes);
@@ -41,7 +51,8 @@ export function detect(side: Side, bytes: Buffer): Protocol | 'unknown' | 'undec
   if (side === 'client' && isMqttConnect(bytes)) return mqtt();
   if (side === 'client' && isAmqpHeader(bytes))
     return bytes.length < AMQP_HEADER_BYTES ? 'undecided' : amqp();
-  // A server of HTTP/2 may send its SETTINGS frame before the client's preface has arrived.
+  // A server of HTTP/2 may send its SETTINGS frame before the client's preface has arrived. The frame's header has 9
+  // bytes: a length, the type 4, no flags, and the stream 0.
   if (side === 'server' && bytes.subarray(0, 2).every((byte) => byte === 0)) {
     if (bytes.length < 9) return 'undecided';
     return bytes.readUInt16BE(3) === 0x0400 && bytes.readUInt32BE(5) === 0 ? http2() : 'unknown';

@@ -1,3 +1,9 @@
+/**
+ * Creates the dissector of a connection, which splits its bytes into messages. The dissector detects the protocol
+ * from the first bytes and runs its parsers. If the protocol is unknown or a parser fails, each chunk of bytes is one
+ * message.
+ */
+
 import { chunks } from './chunks.ts';
 import { detect, detectUnderway } from './detect.ts';
 import type { Dissector, Message, Side } from './dissector.ts';
@@ -24,7 +30,7 @@ function parse(protocol: Protocol): Dissector {
   return { read, end: (side) => read(side), isInMessage: (side) => !fallback && inputs[side].isInMessage };
 }
 
-/** A dissector for one connection. @param isUnderway whether its login has passed unseen */
+/** A dissector for one connection. @param isUnderway whether the connection's login has passed unseen */
 export function dissect(isUnderway = false): Dissector {
   let chosen: Dissector | undefined;
   /** The first bytes that are seen may be the end of a login, so each request may tell the protocol. */

@@ -1,4 +1,8 @@
-/** What a connection needs of a protocol: where its messages begin, their words, and what they do. */
+/**
+ * The types shared by all protocol parsers. A dissector splits the bytes of a connection into messages, so that each
+ * can be logged and an injected fault can delay it. The words of a message are its printable text on one line, which
+ * logs show and by which faults select it. An exchange is a request with its reply.
+ */
 
 import type { Wait } from '../events/event.ts';
 import type { Decode } from '../events/meaning.ts';
@@ -13,14 +17,14 @@ export const MAX_MESSAGE_BYTES = 64 * 1024;
 export interface Progress {
   /** Whether the client is streaming its request, and has not ended it. */
   isSending: boolean;
-  /** When the head of what may be a stream came, if it is a message only together with the first chunk. */
+  /** When the head of a possible stream arrived, if that head is reported only together with the first chunk. */
   begunMs?: number;
 }
 
 export interface Message {
   /**
-   * Its words as they were sent, joined by single spaces, without the protocol's framing. Credentials that only the
-   * protocol shows to be such are replaced. Other secrets are not masked yet.
+   * The message's words as they were sent, joined by single spaces, without the protocol's framing. Credentials that
+   * only the protocol can identify are replaced. Other secrets are not masked yet.
    */
   readonly words: string;
   /** Where its bytes begin in the chunk that completed it. 0 if they began in an earlier chunk. */
@@ -33,7 +37,7 @@ export interface Message {
   readonly deadlineMs?: number | undefined;
   /** Set for a message with which a client withdraws a request that has no reply yet. */
   readonly cancels?: Message | undefined;
-  /** Set for a further part of an exchange whose reply is still to come, from either side: its request. */
+  /** Set for a further part of an exchange whose reply is still to come, from either side: the exchange's request. */
   readonly continues?: Message | undefined;
   /** Set for a request that may be streamed, or whose answer may. */
   readonly progress?: Progress | undefined;
@@ -43,7 +47,7 @@ export interface Message {
   readonly outcome?: 'failed' | 'rejected' | undefined;
   /** Set for a request that names a secret. Its values are masked, and so must be those of all that answers it. */
   isSecret?: boolean | undefined;
-  /** Tells what it reads or writes. Without it, its words are all that is known. */
+  /** Tells what the message reads or writes. Without this function, that is guessed from the words. */
   readonly decode?: Decode | undefined;
 }
 

@@ -1,4 +1,7 @@
-/** gRPC's messages and statuses, within the streams of HTTP/2. */
+/**
+ * Reads gRPC's messages and statuses within the streams of HTTP/2. Payloads are shown as their printable words, since
+ * their schemas are not known.
+ */
 import { unescape as percentDecode } from 'node:querystring';
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { bodyWords, endOfSecretKey } from './body.ts';
@@ -16,7 +19,10 @@ const STATUSES = [
 /** The statuses that OpenTelemetry counts as errors of the server. */
 const FAULTS = setOf('UNKNOWN DEADLINE_EXCEEDED UNIMPLEMENTED INTERNAL UNAVAILABLE DATA_LOSS');
 
-/** The wire does not say which methods are streams, and a stream may be silent. These names say so. */
+/**
+ * The names of methods that are taken to wait by design. The wire does not say which methods are streams, and a
+ * stream may be silent.
+ */
 const WAITING_METHOD = /^(?:Watch|Subscribe|Listen|Observe|Tail|LongPoll|Stream|Streaming)(?![a-z])|Stream$/;
 const LOGIN_METHOD = /^(?:Authenticate|Log[Ii]n|SignIn|UserAdd)$/;
 const UNIT_MS: Readonly<Record<string, number>> = {
@@ -36,7 +42,7 @@ export function grpcRequestFacts(path: string, timeout: string = ''): RequestFac
     operation: path,
     wait: WAITING_METHOD.test(method) ? 'blocking' : undefined,
     deadlineMs: count === undefined ? undefined : Number(count) * (UNIT_MS[unit] ?? 1),
-    // Each word of a method is a part of its name, as in `AccessSecretVersion`.
+    // The method's name is split into words, so that `Secret` is found in `AccessSecretVersion`.
     isSecret: LOGIN_METHOD.test(method) || namesSecret(`${path} ${method.replace(/(?=[A-Z])/g, ' ')}`),
   };
 }

@@ -1,3 +1,5 @@
+/** Types for the part of hpack.js, a decoder of HTTP/2 headers, that `http2.ts` uses. */
+
 declare module 'hpack.js' {
   interface Decompressor {
     write(block: Buffer): void;

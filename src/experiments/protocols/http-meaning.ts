@@ -1,4 +1,8 @@
-/** What the requests of HTTP and gRPC read and write. */
+/**
+ * Derives the meaning of HTTP and gRPC messages from their text. A meaning says whether a message reads or writes,
+ * and which data (its keys), so that a search can tell which messages conflict. Its head is the start of the text by
+ * which a fault selects it, and its form is the same for similar messages.
+ */
 
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { resourceOf } from '../events/keys.ts';
@@ -41,17 +45,20 @@ export function httpResponseMeaning(text: string): Meaning {
   return { access: 'none', keys: [], head: `${version} ${status}`, form: status, brief };
 }
 
-/** A part of a stream is named by its words, but not by the mask that stands for them. */
+/** A further part of a streamed body is named by its words up to the first mask. */
 export function partMeaning(text: string): Meaning {
   return meaningOfWords(text.split(REDACTED, 1).join().trimEnd());
 }
 
-/** A binary part has stray letters among its words, like an opaque message, whose words begin with a size. */
+/**
+ * A binary part has stray letters among its words. A size is put before them, so that they are read like those of an
+ * unknown protocol.
+ */
 export function binaryPartMeaning(text: string): Meaning {
   return partMeaning(isOpaque(text) ? text : `0 bytes ${text}`);
 }
 
-/** A call is about the words of its payload. Without any, it is about its service. */
+/** The keys of a gRPC call are the words of its payload or, if it has none, its service. */
 export function grpcMeaning(text: string): Meaning {
   const [, path = ''] = text.split(' ', 2);
   const [, service = '', method = ''] = path.split('/');

@@ -1,4 +1,7 @@
-/** What the head of an HTTP request says about its exchange: its operation, how it waits, and whether it is secret. */
+/**
+ * What an HTTP request says about its exchange: its operation, whether it waits by design, and whether it names a
+ * secret, so that its body and its reply must be masked.
+ */
 
 import { unescape as percentDecode } from 'node:querystring';
 import type { Message } from './dissector.ts';
@@ -44,8 +47,9 @@ export function shownTarget(target: string): string {
 }
 
 /**
- * How a request's body names a secret: by a `value`, as in `{"key":"api_key"}`, which hides the body and the reply, or by
- * a `field`, which hides the reply. The value of that field is masked like any text.
+ * How a request's body names a secret, if it does. With a `value`, as in `{"key":"api_key"}`, the body and the reply
+ * must be hidden. With the name of a `field`, only the reply must be, since the general masking of text covers that
+ * field's value.
  */
 export function secretIn(body: string): 'value' | 'field' | undefined {
   if (!mentionsSecret(body)) return undefined;

@@ -1,6 +1,8 @@
 /**
- * HTTP/1.1 (RFC 9112). Its framing is read here because http-parser-js and llhttp refuse methods that they do not
- * know, and would need as much code again for the starts of messages, the limit of their size and streamed bodies.
+ * Parses HTTP/1.1 (RFC 9112) into messages with a line of text ("words") each, pairs responses with requests, and
+ * follows upgrades to WebSocket and HTTP/2. http-parser-js and llhttp are not used: they refuse methods that they do
+ * not know, and would need as much code again for the starts of messages, the limit of their size and streamed
+ * bodies.
  */
 import { nowMs } from '../clock.ts';
 import { Body, bodyWords, httpOutcome, isBinary, partWords } from './body.ts';
@@ -70,7 +72,7 @@ class Transfer {
     this.input.begin(this.complete);
   }
 
-  /** @param progress of the exchange that it belongs to */
+  /** @param progress that of the exchange to which the body belongs, which is updated here */
   *readBody(framing: number | 'chunked', side: Side, progress: Progress | undefined): Parser {
     if (framing === 'chunked' || framing === Infinity) {
       const type = this.fields.get('content-type');

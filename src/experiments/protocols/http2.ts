@@ -1,4 +1,8 @@
-/** HTTP/2 without TLS (RFC 9113). hpack.js decodes the header blocks; a frame is only nine bytes and a payload. */
+/**
+ * Parses HTTP/2 without TLS (RFC 9113), including gRPC, into messages with a line of text ("words") each, and pairs
+ * responses with requests by stream. hpack.js decodes the header blocks. A frame is only a header of nine bytes and a
+ * payload, and is read here.
+ */
 import { createRequire } from 'node:module';
 import type * as Hpack from 'hpack.js';
 import { nowMs } from '../clock.ts';
@@ -36,9 +40,12 @@ type Fields = Map<string, string>;
 interface Stream {
   client?: Half;
   server?: Half;
-  /** Until it is answered. */
+  /** The request, until it is answered. */
   request?: Message | undefined;
-  /** Whether its path names a secret, and whether a payload of the client has. */
+  /**
+   * `isSecret`: the path names a secret, so both sides are masked. `isAnswerSecret`: a payload of the client does, so
+   * the answer is masked.
+   */
   isSecret: boolean;
   isAnswerSecret?: boolean;
   readonly progress: Progress;
@@ -124,7 +131,7 @@ class Half {
     this.emit(veiled(named === 'value', body), named !== undefined);
   }
 
-  /** @param namesSecret whether the body does, which then has its own values masked already */
+  /** @param namesSecret whether the body names a secret. Its own values are then masked already. */
   private emit(body: string, namesSecret = false): void {
     const { head, input, facts, stream } = this;
     const words = joinWords([head, veiled(stream.isSecret || (!facts && stream.isAnswerSecret), body)]);

@@ -1,3 +1,10 @@
+/**
+ * The byte reader on which all protocol parsers are written. A parser is a generator that reads as if all bytes were
+ * there, and is suspended when a chunk runs out. For each message it calls `next`, `begin`, some reads, and `finish`,
+ * and reports the message with `emit`. Only the first `MAX_MESSAGE_BYTES` of a message are kept, and the rest is
+ * skipped.
+ */
+
 import { MAX_MESSAGE_BYTES, type Message } from './dissector.ts';
 
 /** A parser, or a part of one. It yields when it needs the next chunk, and throws at bytes that it cannot read. */
@@ -7,7 +14,7 @@ export type Parser<Result = void> = Generator<void, Result>;
 export interface Protocol {
   client(input: Input): Parser;
   server(input: Input): Parser;
-  /** Set if only the size is shown of what follows a failure of its parsers. */
+  /** Set if, after a parser has failed, later bytes are shown only by their size, since they may hold secrets. */
   readonly hidesUnparsed?: boolean;
 }
 

@@ -1,4 +1,8 @@
-/** Protocols of lines: SMTP, FTP, IMAP, POP, and any other that answers a line with a line. */
+/**
+ * Parses line-based protocols: SMTP, FTP, IMAP, POP, and any other that answers a line with a line. It pairs replies
+ * with commands in order, and masks credentials. NATS and memcached are passed to their own parsers. A line's words
+ * are its text without control characters or repeated spaces.
+ */
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { resourceOf } from '../events/keys.ts';
 import { type Meaning, meaningOfChore, withoutDigits } from '../events/meaning.ts';
@@ -60,7 +64,7 @@ const POP: Dialect = {
   rejected: /^-ERR/,
 };
 const OTHER: Dialect = { first: /^/, blocking: /^reserve(?:-with-timeout \d+)?$/ };
-/** A server may close the connection at once, and a client need not wait for it. */
+/** Commands that need no reply: a server may close the connection at once, and a client need not wait. */
 const GOODBYE = /^(?:quit|logout|exit|bye|shutdown)$/i;
 /** A reply that has no value in it. */
 const STATUS = /^[+-]?(?:OK|ERR|ERROR|STORED|DELETED|NOT_FOUND|END)$/i;
@@ -81,7 +85,7 @@ function commandMeaning(text: string): Meaning {
   };
 }
 
-/** A command of an unknown protocol, which may also be an inline command of RESP, up to its first secret. */
+/** Masks a command of an unknown protocol, which may also be an inline command of Redis, from its first secret on. */
 function maskUnknown(line: string): { masked: string; isSecret: boolean } {
   if (/^[{[]/.test(line)) return { masked: line, isSecret: false };
   const words = line.split(' ');
@@ -100,9 +104,9 @@ export function lines(firstLine: string): Protocol {
   const dialect = [SMTP_OR_FTP, IMAP, POP].find(({ first }) => first.test(firstLine)) ?? OTHER;
   const unanswered = new Unanswered<{ message: Message }>();
   let isLoggingIn = false;
-  /** Between SMTP's reply 354 and a line with one period. */
+  /** True between SMTP's reply 354 and the line with one period that ends the mail. */
   let isInMail = false;
-  /** Whether the latest reply was to a secret. It may go on in further lines. */
+  /** Whether the latest reply was to a command that names a secret. That reply may go on in further lines. */
   let isInSecret = false;
 
   function waitOf(line: string, operation = ''): Message['wait'] {

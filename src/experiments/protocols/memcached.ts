@@ -1,4 +1,8 @@
-/** The text protocol of memcached. A quiet meta command answers only some outcomes, so a reply's code finds its command. */
+/**
+ * Parses the text protocol of memcached, and pairs replies with commands. Replies come in order, but a meta command
+ * (`mg`, `ms`, `md`, `ma`) with the quiet flag `q` gets no reply for its usual outcome. So a reply's code, such as
+ * `HD`, is used to find its command.
+ */
 
 import { resourceOf } from '../events/keys.ts';
 import { type Meaning, meaningOfChore, withoutDigits } from '../events/meaning.ts';
@@ -23,11 +27,11 @@ const CHORES = setOf('mn version verbosity stats quit watch lru_crawler');
 
 interface Command {
   readonly message: Message;
-  /** Set if it may get no reply: the codes with which it may be answered. */
+  /** Set if the command may get no reply: the codes with which it may be answered. */
   readonly codes: readonly string[] | undefined;
   /** The key and the opaque token that its reply repeats, if it asks for them. */
   readonly labels: readonly string[];
-  /** Whether a reply that fits it may as well belong to a later command. */
+  /** Whether a reply that fits this command may as well belong to a later one. */
   isAmbiguous: boolean;
 }
 
@@ -66,7 +70,10 @@ function outcomeOf(line: string): Message['outcome'] {
 
 export function memcached(): Protocol {
   const unanswered = new Unanswered<Command>();
-  /** By a code, the latest command that may answer with it or not at all, since one that must be answered. */
+  /**
+   * For each reply code, the latest command with an optional reply that may get that code. A command that must be
+   * answered clears the map.
+   */
   const rivals = new Map<string, Command>();
   let hasSecrets = false;
 
@@ -94,7 +101,7 @@ export function memcached(): Protocol {
       .flatMap((code) => rivals.get(code) ?? [])
       .filter((rival) => rival.labels.length === 0);
     for (const rival of alike) rival.isAmbiguous = true;
-    // Its reply may be taken for that of a quiet command before it.
+    // The reply to this command may be taken for that of an earlier quiet command, so none is required.
     const isOptional = flags.includes('q') || alike.length > 0;
     const message = input.emit(shown, {
       operation: /^[A-Za-z]\w{0,39}$/.test(verb) ? verb : 'line',
@@ -108,7 +115,10 @@ export function memcached(): Protocol {
     else rivals.clear();
   }
 
-  /** Passes over the quiet commands that a reply cannot answer. Undefined if it is not certain which one it does. */
+  /**
+   * The command that a reply answers, skipping the quiet commands that it cannot answer. Undefined if that is not
+   * certain.
+   */
   function requestOf(line: string): Message | undefined {
     const [code = '', ...flags] = line.split(' ');
     const isError = ERROR.test(line);

@@ -1,4 +1,8 @@
-/** NATS, between a client and a server or two servers. Only `PING` has a reply: that to a request is a publication. */
+/**
+ * Parses NATS, between a client and a server or between two servers, into messages with a line of text each, and
+ * masks secrets. Only `PING` is paired with a reply: the answer to a NATS request is an ordinary publication, to a
+ * subject called an inbox.
+ */
 
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { resourceOf } from '../events/keys.ts';

@@ -1,4 +1,4 @@
-/** Which clients cannot connect to which servers for now. */
+/** Tracks outages: periods after an injected cut in which a client's new connections to a server have to wait. */
 
 import type { Side } from './dissector.ts';
 
@@ -11,7 +11,7 @@ interface Outage extends Ends {
 export class Outages {
   readonly #current = new Set<Outage>();
 
-  /** @returns a function that ends it */
+  /** @returns a function that ends the outage */
   begin(ends: Ends): () => void {
     const outage: Outage = { ...ends, waiting: [] };
     this.#current.add(outage);

@@ -1,4 +1,7 @@
-/** The framing that the protocols of lines share. */
+/**
+ * Splits the bytes of a line-based protocol, such as SMTP, NATS or memcached, into messages of one or more lines. A
+ * line's words are its text without control characters or repeated spaces.
+ */
 
 import type { Input, Parser } from './input.ts';
 import { wordsOf } from './words.ts';
@@ -13,7 +16,7 @@ export interface Line {
 export interface Framing {
   /** A line that the next line continues, in the same message. */
   readonly continued?: RegExp | undefined;
-  /** A line that is followed by data, and its length. */
+  /** Matches a line that is followed by data. The first group is the data's length. */
   readonly data?: RegExp | undefined;
 }
 
@@ -25,6 +28,7 @@ export function* readLines(
 ): Parser {
   for (;;) {
     const first = yield* input.next();
+    // Of the control characters, only white space and the codes from ESC (0x1b) on may begin a line.
     if (first < 0x09 || (first > 0x0d && first < 0x1b)) throw new Error('Not a line of text');
     const lines: Line[] = [];
     input.begin(() => {

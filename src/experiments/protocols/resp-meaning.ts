@@ -1,4 +1,8 @@
-/** What the commands of Redis and Valkey read and write. */
+/**
+ * Derives the meaning of the commands of Redis and Valkey. A meaning says whether a message reads or writes, and
+ * which data (its keys), so that a search can tell which messages conflict. Its head is the start of the text by
+ * which a fault selects it, and its form is the same for similar messages.
+ */
 
 import { placeIn, resourceOf } from '../events/keys.ts';
 import { type Decode, type Meaning, withoutDigits } from '../events/meaning.ts';
@@ -13,7 +17,7 @@ const READS = setOf(
   'XRANGE XREVRANGE XLEN XREAD XINFO XPENDING GEOPOS GEODIST GEOSEARCH EVAL_RO EVALSHA_RO FCALL_RO JSON.GET',
   'SUBSCRIBE PSUBSCRIBE SSUBSCRIBE',
 );
-/** They concern the connection or the server, and no data. */
+/** Commands that concern the connection or the server, and no data. */
 const CHORES = setOf(
   'INFO PING ECHO HELLO CLIENT COMMAND AUTH QUIT SELECT RESET TIME ROLE CONFIG ACL SCRIPT MULTI DISCARD UNWATCH',
   'CLUSTER SENTINEL READONLY READWRITE ASKING REPLCONF PSYNC SYNC MONITOR MIGRATE',
@@ -28,7 +32,10 @@ const SUBCOMMAND_THEN_KEY = setOf('XGROUP XINFO OBJECT');
 const SCRIPTS = setOf('EVAL EVALSHA EVAL_RO EVALSHA_RO FCALL FCALL_RO');
 /** By each command, the place of the argument that counts the keys after it. */
 const KEY_COUNT_AT: Readonly<Record<string, number>> = { LMPOP: 0, ZMPOP: 0, BLMPOP: 1, BZMPOP: 1 };
-/** Channels belong to no database, and the other commands can reach a second one. */
+/**
+ * Commands that are not tied to the selected database: channels belong to none, and MOVE and COPY can reach a second
+ * one.
+ */
 const ACROSS_DATABASES = setOf(
   'PUBLISH SPUBLISH SUBSCRIBE PSUBSCRIBE SSUBSCRIBE UNSUBSCRIBE PUNSUBSCRIBE SUNSUBSCRIBE MOVE COPY',
 );
@@ -42,7 +49,7 @@ interface Command {
 
 /** Follows the commands of one connection, since `SELECT` chooses their database and `EXEC` does what was queued. */
 export function respDecoder(): (name: string, items: readonly string[], script?: string) => Decode {
-  /** The hashes of the scripts whose source it has sent. */
+  /** The hashes of the scripts whose source this connection has sent. */
   const sent = new Set<string>();
   let queued: Command[] | undefined;
   let selected = '0';
@@ -115,7 +122,7 @@ export function pushMeaning(text: string): Meaning {
   return { access, keys, head: words.join(' '), form: withoutDigits(`${type} ${resourceOf(keys[0] ?? '')}`) };
 }
 
-/** A line of MONITOR only reports a command. It is named by that, and not by its time and address. */
+/** A line of MONITOR only reports a command. The line is named by that command, and not by its time and address. */
 export function monitorMeaning(text: string): Meaning {
   const words = text.slice(text.indexOf('] "') + 2).split(' ', 2);
   return { access: 'none', keys: [], head: words.join(' '), form: words[0] ?? '' };

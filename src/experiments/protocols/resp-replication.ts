@@ -11,7 +11,7 @@ const FRAMING = /^\$(?:(\d{1,15})|EOF:(.{40}))$/;
 
 export type Phase = 'snapshot' | 'commands';
 
-/** What follows a reply to `PSYNC`. Undefined if the replica must ask again. */
+/** What the primary sends after its reply to `PSYNC`. Undefined if the replica must ask again. */
 export function phaseAfter(reply: string): Phase | undefined {
   if (reply.startsWith('FULLRESYNC')) return 'snapshot';
   return /^(?:CONTINUE|RDBCHANNELSYNC)/.test(reply) ? 'commands' : undefined;
@@ -22,9 +22,11 @@ function snapshotMeaning(): Meaning {
 }
 
 /**
- * Reads a snapshot. Its content is never shown, and it is a message from its first line, so that a fault can hold all of it.
+ * Reads a snapshot. Its content is never shown. It is emitted as a message at its first line, so that a fault can
+ * hold all of it.
  * @param request the `SYNC` that it answers
- * @returns false if there was only the offset that Valkey sends before it on a connection for the snapshot alone
+ * @returns false if the line was only `$ENDOFF`, the offset that Valkey sends first on a connection for the snapshot
+ * alone
  */
 export function* readSnapshot(input: Input, request: Message | undefined): Parser<boolean> {
   const line = (yield* input.line()).toString('latin1');

@@ -1,4 +1,7 @@
-/** The commands of Redis and Valkey that wait by design, or that may get no reply. */
+/**
+ * The commands of Redis and Valkey that block by design, or that may get no reply. Knowing them keeps a long or
+ * missing reply from being reported as a failure.
+ */
 
 import type { Message } from './dissector.ts';
 import { setOf } from './words.ts';

@@ -1,4 +1,9 @@
-/** The words of the commands and replies of Redis and Valkey, without credentials and the values of secret keys. */
+/**
+ * Shows the commands and replies of Redis and Valkey as a line of text ("words"), without credentials and the values
+ * of secret keys. To veil a value is to mask it and also learn it, so that it is masked elsewhere in the run. The
+ * evidence for a learned value is `named` if it is surely the secret, and `near` if it only stood beside a secret's
+ * name.
+ */
 
 import type { Evidence } from '#common/safety/known-secrets';
 import { REDACTED } from '#common/safety/secrets/redaction';
@@ -7,7 +12,7 @@ import { errorWords, evidenceOf, learnLogin, learnPayload, namesSecret, veiled }
 import { joinWords, setOf } from './words.ts';
 
 const SECRET_SETTING = /^(?:requirepass|masterauth|primaryauth|auth-pass|sentinel-pass|tls-[a-z-]*-pass)$/i;
-/** Their arguments are names, places and times. */
+/** Commands that need no masking, since their arguments are only names, positions and times. */
 const WITHOUT_VALUES = setOf(
   'EXPIRE PEXPIRE EXPIREAT PEXPIREAT BLPOP BRPOP BZPOPMIN BZPOPMAX LMOVE BLMOVE BRPOPLPUSH LPOP RPOP LRANGE LINDEX',
   'GETEX GETRANGE HGET HMGET HDEL HEXISTS XREAD XREADGROUP SCAN PSUBSCRIBE PUNSUBSCRIBE JSON.GET',
@@ -43,7 +48,7 @@ export interface Secrecy {
   readonly elements?: string | undefined;
 }
 
-/** A text or a document is no name, whatever it mentions. */
+/** Whether an item is the name of a secret field. A sentence or a document is no name, whatever it mentions. */
 function isSecretField(item: string = ''): boolean {
   return item.length <= MAX_FIELD_CHARS && !/[ "]/.test(item) && namesSecret(item);
 }

@@ -1,6 +1,8 @@
 /**
- * RESP 2 and 3, the protocol of Redis and Valkey. redis-parser is not used: it knows neither RESP 3 nor inline
- * commands, keeps whole values and gives no offsets.
+ * Parses RESP 2 and 3, the protocol of Redis and Valkey, into messages with a line of text ("words") each. Replies
+ * are paired with commands in order, apart from pushes, which a server sends by itself. An inline command is a plain
+ * line instead of an array. redis-parser is not used: it knows neither RESP 3 nor inline commands, keeps whole
+ * values and gives no offsets.
  */
 
 import { LRUCache } from 'lru-cache';
@@ -16,14 +18,20 @@ import { joinWords, wordsOf } from './words.ts';
 
 const SUBSCRIPTION = /^[ps]?(?:un)?subscribe$/;
 const MONITOR_LINE = /^\d+\.\d+ \[/;
-/** A client asks what a server supports when it connects, and does without the rest. */
+/** Errors that are no failure: a client asks what a server supports when it connects, and does without the rest. */
 const PROBE = /^(?:HELLO|CLIENT|COMMAND) (?:ERR unknown (?:sub)?command|ERR syntax|NOPROTO|NOAUTH|NOPERM)/i;
-/** A client then loads the script, asks another node, or uses the group that exists. */
+/**
+ * Errors that count as rejections, since a client then loads the script, asks another node, or uses the group that
+ * exists.
+ */
 const RETRY = /^(?:NOSCRIPT|MOVED|ASK|BUSYGROUP) /;
 /** Another client has ended the wait of this one, on purpose. */
 const UNBLOCKED = 'UNBLOCKED client unblocked via CLIENT UNBLOCK';
 const INLINE_ARGUMENT = /"([^"]*)"?|'([^']*)'?|[^ ]+/g;
-/** The replies in a longer transaction are masked all or none. */
+/**
+ * How many commands of a transaction are tracked one by one. The replies in a longer transaction are masked all or
+ * none.
+ */
 const MAX_QUEUED = 1_000;
 /** The hashes of loaded scripts that name a secret. Any connection may call them. */
 const secretScripts = new LRUCache<string, true>({ max: 1_000 });
@@ -91,7 +99,10 @@ function* readValue(input: Input, value: Value): Parser {
 
 export function resp(): Protocol {
   const unanswered = new Unanswered<Command>();
-  /** RESP 2 does not mark pushed messages. Sharded channels are counted apart from the others. */
+  /**
+   * Whether the client has subscriptions, since RESP 2 does not mark pushed messages. Sharded channels are counted
+   * apart.
+   */
   const subscribed = { plain: false, sharded: false };
   /** Each channel of a command is confirmed by itself, and only the first confirmation is the reply. */
   let owedConfirmations = 0;
@@ -103,7 +114,7 @@ export function resp(): Protocol {
   /** Since `MULTI`, which of the queued commands name a secret. */
   let transaction: { isSecret: boolean; elements: string } | undefined;
   let hasSecrets = false;
-  /** The commands that block, or wait behind one that does. */
+  /** The number of unanswered commands that block, or wait behind one that does. */
   let blocked = 0;
   let hasQuit = false;
   /** Set once the client is a replica. */
@@ -121,7 +132,7 @@ export function resp(): Protocol {
     return replyMode === 'ON' && (!isSkipped || Boolean(mode));
   }
 
-  /** Follows transactions, since the reply to `EXEC` has those to the commands that were queued. */
+  /** Follows transactions, since the reply to `EXEC` contains the replies to the commands that were queued. */
   function secrecyOf(name: string, command: Secrecy): Secrecy {
     const queued = transaction;
     if (name === 'MULTI') transaction ??= { isSecret: false, elements: '' };

@@ -1,7 +1,9 @@
 /**
- * What all protocols hide, beside their logins. A request that names a secret has its values masked, and so has all that
- * answers it: rows, the text of an error, and copied data. Names, statuses, codes and counts stay.
- * What is masked here is also learned, so that it is masked in the rest of the run.
+ * The masking rules that all protocols share, apart from logins. If a request names a secret, such as the key
+ * `api_key`, its values are masked, and so is all that answers it: rows, the text of an error, and copied data.
+ * Names, statuses, codes and counts stay. Masked values can also be learned, so that they are masked in the rest of
+ * the run. The evidence for a learned value is `named` if it is surely the secret, and `near` if it only stood
+ * beside a secret's name.
  */
 
 import { LRUCache } from 'lru-cache';
@@ -11,7 +13,10 @@ import { isSecretName } from '#common/safety/secrets/secret-names';
 import { runSecrets } from '../events/run-secrets.ts';
 
 const MAX_NAME_CHARS = 1_000;
-/** `tokens` alone is usually a count. */
+/**
+ * An ending to remove before a name is tested: a plural, a number or `_reset`. Plain `tokens` keeps its plural, since
+ * it is usually a count.
+ */
 const KEY_ENDING =
   /(?<=secret|password|key|(?:access|api|auth|refresh|reset|session).?token)s$|[_-](?:\d{1,20}|resets?)$/i;
 /** Of a long payload, only the start is searched for secrets to learn. */
@@ -20,9 +25,14 @@ const LEARNED_CHARS = 4_000;
 const VALUE_NAME = /^(?:\w{1,30}_)?(?:val(?:ue)?|data)(?: |$)/i;
 const VALUE_MEMBER = /(?:^|[{,] ?"(?:value|data)" ?: ?)"((?:[^"\\]|\\.){1,4000})"/g;
 const PIN = /(?<![a-z])pin(?:[_-]?code)?$/i;
-/** The same names come again and again, and the test is slow beside the rest of a message's way. */
+/**
+ * Caches whether a name is that of a secret. The same names recur, and the test is slow compared with forwarding a
+ * message.
+ */
 const judged = new LRUCache<string, boolean>({ max: 2_000 });
-/** Where the answers to secret requests go. They come on other connections than the request. */
+/**
+ * The addresses to which the answers to secret requests go. Those answers come on other connections than the request.
+ */
 const replyAddresses = new LRUCache<string, true>({ max: 2_000 });
 
 /** Whether any part of a key, path, topic, column or field is named like a secret: `refresh_token:user:42`. */
@@ -44,12 +54,14 @@ export function isReplyAddress(address: string): boolean {
   return replyAddresses.has(address);
 }
 
-/** Whether a parameter is the name of a secret, as in a table of settings. A sentence with such a word is none. */
+/**
+ * Whether a parameter is the name of a secret, as in a table of settings. A sentence with such a word does not count.
+ */
 export function isSecretParameter(value: string): boolean {
   return !value.includes(' ') && namesSecret(value);
 }
 
-/** Whether any identifier in a statement or a script is. */
+/** Whether any identifier in a statement or a script is the name of a secret. */
 export function mentionsSecret(code: string): boolean {
   return code.split(/[^\w-]+/).some(isSecretKey);
 }
@@ -70,12 +82,12 @@ export function evidenceOf(name: string = ''): Evidence {
   return isSecretPart(parts.at(-1) ?? '') ? 'named' : 'near';
 }
 
-/** Some values, or the mask in their place. None of them is learned, since most are harmless. */
+/** The values, or the mask in their place if `isSecret`. They are not learned, since most are harmless. */
 export function concealed(isSecret: boolean | undefined, values: string): string {
   return isSecret && values !== '' ? REDACTED : values;
 }
 
-/** A value or a payload, or the mask in its place. */
+/** Like `concealed`, but a secret payload is also learned. */
 export function veiled(isSecret: boolean | undefined, payload: string, evidence: Evidence = 'near'): string {
   if (isSecret) learnPayload(payload, evidence);
   return concealed(isSecret, payload);

@@ -1,6 +1,7 @@
 /**
- * Which value of a statement goes into which column, as far as that shows without a parser. All values of a statement that
- * names a secret are masked in it, but only those of the secret's column are masked in the rest of the run.
+ * Finds which value of an SQL statement goes into which column, as far as that shows without a parser. If a
+ * statement names a secret, all its values are masked in that statement. But only the values of the secret's column
+ * should be learned, which means masked in the rest of the run too.
  */
 
 import { runSecrets, runTables } from '../events/run-secrets.ts';
@@ -18,7 +19,10 @@ type Row = { readonly column: Column; readonly token: Token }[];
 
 export interface Columns {
   readonly rows: readonly Row[];
-  /** The tables whose rows it reads or writes without naming their columns, and where no reply names them either. */
+  /**
+   * The tables whose rows the statement reads or writes without naming their columns, and where no reply names them
+   * either.
+   */
   readonly unnamed: readonly string[];
   /** For `COPY` and `LOAD DATA`, the column at each place. */
   readonly copied?: (index: number) => Column;
@@ -26,7 +30,7 @@ export interface Columns {
 
 const TOKEN = /[$?]\d{1,5}|\?|(?<!:)[:@$][a-z_]\w{0,63}|["`[]([^"`\]]{1,128})["`\]]|[\w$]{1,128}|[(),;=]/gi;
 const CONSTRAINTS = setOf('constraint primary foreign unique check key index exclude fulltext like');
-/** They come between a column and its value, or before the name of a table. */
+/** Words to skip between a column and its value, or before the name of a table. */
 const FILLERS = setOf('= ( like to with into only if not exists ignore or replace abort fail rollback');
 const HASHES = /^(?:crypt|md5|sha\d{0,3}|digest|lower|upper|trim|hex)$/;
 

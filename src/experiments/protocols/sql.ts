@@ -1,4 +1,8 @@
-/** Reads the text of a statement, for every protocol that carries SQL. */
+/**
+ * Reads the text of an SQL statement, for every protocol that carries SQL: separates code from strings and comments,
+ * finds the operation, and masks the values if the statement names a secret, such as a column `password`. Secret
+ * values are also learned, so that they are masked in the rest of the run.
+ */
 
 import { isUtf8 } from 'node:buffer';
 import { once } from '#common/once';
@@ -13,15 +17,18 @@ import { wordsOf } from './words.ts';
 export type Dialect = 'postgres' | 'mysql' | 'sqlite';
 
 export interface Statement {
-  /** With its comments. Its strings are masked if it names a secret. */
+  /** The statement on one line, with its comments. Its strings are masked if it names a secret. */
   readonly words: string;
   /** The same without its comments and strings. */
   readonly code: string;
   /** Its first keyword, in capitals. */
   readonly operation: string | undefined;
-  /** Whether it names a secret, or fills a table that has one by the places of its columns. All its values are then masked. */
+  /**
+   * Whether the statement names a secret, or inserts without column names into a table that has a secret column. All
+   * its values are then masked.
+   */
   readonly isSecret: boolean;
-  /** Read when they are first needed. */
+  /** Which value goes into which column, computed on first use. */
   readonly columns?: () => Columns;
 }
 
@@ -34,7 +41,7 @@ const OPENING: Record<Dialect, RegExp> = {
 const CREDENTIALS = /\bIDENTIFIED\b/i;
 /** What gives a name to a statement, a cursor or, in MySQL, a value. */
 const DEFINITION = /(?:\b(?:PREPARE|DECLARE) ["`]?|@)(\w{1,64})/gi;
-/** With more names than this, every statement is taken to use one. */
+/** The most names of secret statements that are remembered. From then on, every statement is treated as secret. */
 const MAX_NAMES = 10_000;
 /** A statement that may define columns, or leave them unnamed. */
 const OF_COLUMNS = /\b(?:CREATE|ALTER|COPY|LOAD)\b|\b(?:INSERT|REPLACE)\b[^(;]{1,200}\b(?:VALUES?|SELECT)\b/i;
@@ -79,7 +86,9 @@ export function noteResult({ code }: Statement, names: readonly string[]): void 
   else if (areSecret.includes(true)) noteSecretIn(tables);
 }
 
-/** Of several tables, a secret's column may be in each whose columns are not known. */
+/**
+ * Marks the tables that may have a secret column: the only table or, of several, each whose columns are not known.
+ */
 function noteSecretIn(tables: readonly string[]): void {
   for (const table of tables)
     if (tables.length === 1 || runTables().orderOf(table) === undefined) runTables().noteSecret(table);
@@ -104,7 +113,8 @@ function tokensOf(parts: readonly Part[]): Token[] {
 }
 
 function readStatement(given: Buffer, dialect: Dialect, usesSecret: (code: string) => boolean): Statement {
-  // A driver may put raw bytes into its strings, and it is still text.
+  // A driver may put raw bytes into a statement's strings. Invalid bytes are replaced, so that the statement is still
+  // read as text.
   const bytes = isUtf8(given) ? given : Buffer.from(given.toString());
   const parts = split(bytes.toString(), dialect);
   const join = (texts: readonly string[]): string => wordsOf(Buffer.from(texts.join('')));

@@ -1,4 +1,8 @@
-/** Where the messages of an HTTP body end, if it comes in chunks or frames and has no stated length. */
+/**
+ * Splits an HTTP body that comes in chunks or frames, without a stated length, into messages. Each event of a stream
+ * should be its own message, which a fault can delay, while a document that was only written in pieces should stay
+ * whole.
+ */
 
 import { isStreamType } from './body.ts';
 import { LINE_FEED } from './input.ts';
@@ -8,18 +12,18 @@ import { mentionsSecret } from './secrets.ts';
 const FORM = /form-data|form-urlencoded/;
 /** Types whose chunks are only the pieces in which one document was written. */
 const DOCUMENT = /json|html|xml|css|javascript|pdf|zip|^(?:image|font)\//;
-/** A secret's value may follow this far behind its name. */
+/** How many of the last bytes are searched for the name of a secret, whose value may follow in the next chunk. */
 const TAIL_BYTES = 120;
 const [QUOTE, BACKSLASH, SPACE] = [0x22, 0x5c, 0x20];
 
 /** A chunk ends a message, unless it ends inside a document, a JSON value, a character or perhaps a secret. */
 export class StreamedBody {
-  /** Whether its type is one of streams, whose head should not wait for the body. */
+  /** Whether the media type is that of a stream, whose head should not wait for the body. */
   readonly isStream: boolean;
   /** Whether its head alone may be the start of a stream. */
   readonly mayBeStream: boolean;
   private readonly isWhole: boolean;
-  /** Of the current message. Unset until its first byte that is no space. */
+  /** Whether the current message is JSON. Unset until its first byte that is no space. */
   private isJson: boolean | undefined;
   private depth = 0;
   private isInString = false;

@@ -1,3 +1,8 @@
+/**
+ * The queue with which a parser pairs replies with requests, in protocols that answer in order. Its memory is
+ * bounded: the weight of an entry is an estimate of its bytes.
+ */
+
 import type { Message } from './dissector.ts';
 
 /** About this many bytes of requests are remembered on a connection. */

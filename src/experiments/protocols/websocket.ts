@@ -1,6 +1,7 @@
 /**
- * WebSocket (RFC 6455) with permessage-deflate (RFC 7692). The receiver of `ws` is not used: it unmasks in place,
- * keeps whole messages, inflates asynchronously and gives no offsets.
+ * Parses WebSocket (RFC 6455) with permessage-deflate (RFC 7692) into messages with a line of text ("words") each.
+ * The receiver of `ws` is not used: it unmasks in place, keeps whole messages, inflates asynchronously and gives no
+ * offsets.
  */
 import { inflateRawSync } from 'node:zlib';
 import { REDACTED } from '#common/safety/secrets/redaction';
@@ -36,7 +37,8 @@ export function* readWebSocket(input: Input, side: Side, tunnel: MqttTunnel, isS
     const result = decompressStart(isCut ? bytes : Buffer.concat([bytes, FLUSH_MARKER]), (part, options) =>
       inflateRawSync(part, window.length > 0 ? { ...options, dictionary: window } : options),
     );
-    // After a gap the window is empty, so a message that refers to the gap fails and is given by its size.
+    // After bytes were skipped the window is empty, so a message that refers to them fails to inflate and is shown by
+    // its size.
     window =
       result?.isWhole && !isCut ? Buffer.concat([window, result.plain]).subarray(-WINDOW_BYTES) : NO_BYTES;
     return result?.plain ?? NO_BYTES;
@@ -67,6 +69,7 @@ export function* readWebSocket(input: Input, side: Side, tunnel: MqttTunnel, isS
     } else if (!control) input.resume();
     const second = (yield* input.bytes(2)).readUInt8(1);
     let length = second & 0x7f;
+    // Lengths up to 125 are given directly. 126 and 127 mean that the length follows in 2 or 8 bytes.
     if (control && length > 125) throw new Error('A control frame is too long');
     if (length === 126) length = (yield* input.bytes(2)).readUInt16BE();
     else if (length === 127) length = Number((yield* input.bytes(8)).readBigUInt64BE());

@@ -1,14 +1,20 @@
+/**
+ * Turns bytes into "words": their printable text on one line, with single spaces in place of white space and control
+ * characters. Logs show a message as its words, and faults select messages by them.
+ */
+
 import { isUtf8 } from 'node:buffer';
 import { MAX_MESSAGE_BYTES } from './dissector.ts';
 
 const SPACE = 0x20;
-/** Each byte, or a space if it separates words. */
+/** Maps each byte to itself, or to a space if it separates words. */
 const IN_TEXT = Uint8Array.from({ length: 256 }, (_, byte) => (byte < SPACE || byte === 0x7f ? SPACE : byte));
 const IN_BINARY = IN_TEXT.map((byte) => (byte > 0x7f ? SPACE : byte));
 const scratch = Buffer.alloc(MAX_MESSAGE_BYTES + 1);
 
 /** The words of UTF-8 text, or the runs of two or more printable characters in other bytes. */
 export function wordsOf(bytes: Buffer): string {
+  // Only long input can have been cut at a message's limit, perhaps within a character.
   const end = bytes.length > 1024 ? lastWholeCharacter(bytes) : bytes.length;
   const isText = isUtf8(end < bytes.length ? bytes.subarray(0, end) : bytes);
   const table = isText ? IN_TEXT : IN_BINARY;
@@ -31,7 +37,7 @@ export function wordsOf(bytes: Buffer): string {
   return scratch.toString('utf8', 0, scratch[length - 1] === SPACE ? length - 1 : length);
 }
 
-/** Where long bytes end within the limit of a message, without a character that was cut in two. */
+/** The length of the bytes that fit the limit of a message, without a last character that was cut in two. */
 function lastWholeCharacter(bytes: Buffer): number {
   const end = Math.min(bytes.length, MAX_MESSAGE_BYTES);
   for (let back = 1; back <= 3; back++) {
@@ -50,7 +56,7 @@ export function sizeWords(count: number): string {
   return count === 1 ? '1 byte' : `${count} bytes`;
 }
 
-/** The names in some lists, which have spaces between them. */
+/** A set of the names in some lists, each of which is a text with spaces between the names. */
 export function setOf(...lists: string[]): ReadonlySet<string> {
   return new Set(lists.join(' ').split(' '));
 }

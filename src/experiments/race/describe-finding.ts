@@ -1,4 +1,9 @@
-/** Says what is wrong with an outcome, beside those of the serial orders, and which option would accept it. */
+/**
+ * Words a finding of a race: how a run's outcome differs from those of the serial orders, and which option would
+ * accept the outcome. An outcome is `{ results, observed }`: what the two operations returned or threw, and the state
+ * afterward. A serial order runs one operation after the other. A refusal is an error that the race accepts, provided
+ * that the operation left no trace in the outcome.
+ */
 
 import { distinct, firstOfEach } from '#common/collections';
 import { counted } from '#common/plural';
@@ -38,12 +43,15 @@ function safeKey(key: string): string {
   return runSecrets().hide(sanitizeLine(key));
 }
 
-/** The same place in the outcome without its secrets. */
+/** Masks the secrets in the keys of a path, so that the path leads into the result of `safeOutcome`. */
 export function safePath(path: Path): Path {
   return path.map((key) => (typeof key === 'string' ? safeKey(key) : key));
 }
 
-/** The first line, and the outcomes side by side if that leaves something out. */
+/**
+ * A headline that says what is wrong, followed by a table of the outcomes if the headline cannot show every
+ * difference.
+ */
 export function describeWrong({ run, wrong }: Suspect, oracle: Oracle): string[] {
   const { type, rejected, differences } = wrong;
   const serial = oracle.serial.flatMap((runs) => runs.slice(-1));
@@ -92,7 +100,10 @@ export function describeWrong({ run, wrong }: Suspect, oracle: Oracle): string[]
   ];
 }
 
-/** For code that is right without being serializable. Undefined if no option would accept the outcome. */
+/**
+ * Advice on the option that would accept the outcome, for code that is correct without being serializable. Undefined
+ * if no option would.
+ */
 export function optionFor({ run, wrong }: Suspect, oracle: Oracle, dialect: Dialect): string | undefined {
   const { type, rejected, differences } = wrong;
   const error = run.errors.get(rejected[0] ?? '');
@@ -137,7 +148,7 @@ export function optionFor({ run, wrong }: Suspect, oracle: Oracle, dialect: Dial
   return `If this outcome is right too, add ${dialect.ignore(shown)}${caveat}`;
 }
 
-/** The list at or above a path that has the same items as in a serial run. */
+/** The path of a list, at or above `path`, that has the same items as in a serial run, in any order. */
 function listOf(path: Path, run: PairRun, serial: readonly PairRun[]): Path | undefined {
   const itemsAt = ({ outcome }: PairRun, at: Path): string | undefined => {
     const list = valueAt(outcome, at);
@@ -155,7 +166,7 @@ function listOf(path: Path, run: PairRun, serial: readonly PairRun[]): Path | un
     );
 }
 
-/** `observed.n is 1; one after the other, 2` */
+/** Compares a value with that of other runs, as in `observed.n is 1; one after the other, 2`. */
 function contrast(
   { path, other }: Difference,
   run: PairRun,
@@ -175,7 +186,10 @@ function contrast(
   return `${statement(run, path)}; ${when}, ${isResult(path) ? 'it ' : ''}${values.join(' or ')}`;
 }
 
-/** @param told a path that the first line has */
+/**
+ * A row for the raced run and for each serial run, with the values that differ.
+ * @param told a path that the headline already shows
+ */
 function tableOf(run: PairRun, serial: readonly PairRun[], oracle: Oracle, told?: Path): string[] {
   const all = oracle
     .differencesOf(run)
@@ -218,7 +232,7 @@ function show(run: PairRun, path: Path): string {
   return value === undefined ? 'succeeds' : `returns ${json(value)}`;
 }
 
-/** Whether it is the whole result of an operation. */
+/** Whether a path names the whole result of an operation: `results.ada` or `results.ada.value`. */
 function isResult(path: Path): boolean {
   return path[0] === 'results' && path.length > 1 && path.length <= 3;
 }
@@ -227,7 +241,10 @@ function overlap(a: Path, b: Path): boolean {
   return a.slice(0, b.length).every((key, i) => key === b[i]);
 }
 
-/** A long message often has its reason at the end, after the statement. */
+/**
+ * Quotes an error. A long message loses its middle, because the reason often comes at the end, after an SQL
+ * statement.
+ */
 export function quoteError(error: unknown): string {
   const words = quoteLine(withoutKnownSecrets(describeError(error)).replace(/\s+/g, ' '), 50 * ERROR_CHARS);
   return `"${words.length <= ERROR_CHARS ? words : `${words.slice(0, ERROR_CHARS / 2)}…${words.slice(-ERROR_CHARS / 2)}`}"`;

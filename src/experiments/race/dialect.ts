@@ -1,4 +1,7 @@
-/** How a report words what its reader can paste: the options of the library, or those of the command line. */
+/**
+ * The report of a race suggests options for its reader to paste. A dialect spells those options, either for the
+ * library (here) or for the command line (in `race-commands.ts`).
+ */
 
 import { maxBy } from '#common/collections';
 import { quoteLine } from '#common/safety/quote-line';
@@ -9,10 +12,10 @@ export interface Dialect {
   schedule(text: string): string;
   ignore(paths: readonly string[]): string;
   allow(error: unknown): string;
-  /** Undefined where there is no such option. @param json the state that is right */
+  /** Spells a `check` option. Undefined in a dialect without that option. @param json the state that is right */
   check?(json: string): string;
   readonly switches: string;
-  /** What to do about operations whose steps cannot be held. */
+  /** Advice for operations whose steps cannot be made to wait, such as synchronous calls. */
   readonly unheld: string;
 }
 
@@ -40,7 +43,7 @@ export const OF_LIBRARY: Dialect = {
   schedule: (text) => `schedule: ${literal(text)}`,
   ignore: (paths) => `ignore: [${paths.map(literal).join(', ')}]`,
   allow(error) {
-    // A library's own message may be the same for all that its driver throws.
+    // A library may wrap all errors of its driver in the same message, so the error's cause is matched if it has one.
     const [subject, inner] = Object(error).cause?.message
       ? ['error.cause?', Object(error).cause]
       : ['error', error];

@@ -1,19 +1,33 @@
-/** What the patterns of the serial orders leave open, and whether that is too much for a verdict. */
+/**
+ * Reports which parts of an outcome are masked, and whether so much is masked that a race cannot pass. A race first
+ * runs its two operations one after the other, several times. A pattern (`pattern.ts`) describes what the outcomes of
+ * those serial runs have in common. A value that varies between them, such as a time, is a slot: it is masked, which
+ * means that other values of its type are accepted.
+ */
 
 import { distinct } from '#common/collections';
 import { generalPath, type Path, type Value } from './outcome.ts';
 import { isCounter, type Pattern, partsOf, patternOf } from './pattern.ts';
 
-/** The fields that a database or a library numbers, whatever the set-up does. */
+/**
+ * The names of fields that a database or a library numbers. They may grow from run to run even if the setup resets
+ * all data.
+ */
 const NUMBERED = /(?:id|seq|sequence|serial|rev|revision|offset|position|number|cursor|key|xmin)s?$/i;
 
-/** Why equal runs are no oracle. */
+/**
+ * Why the serial runs cannot be used to judge a path: its shape varies, its value grows with each run, or all of the
+ * state is masked.
+ */
 export interface Doubt {
   readonly cause: 'shape' | 'growth' | 'all masked';
   readonly path: Path;
 }
 
-/** A duration may be equal in all runs of one order by chance, so a number or a boolean that varies in any is masked in all. */
+/**
+ * A pattern for each group of outcomes. A duration may be equal in all runs of one group by chance, so a number or a
+ * boolean that varies in any group is masked in all groups.
+ */
 export function patternsOf(groups: readonly (readonly Value[])[]): Pattern[] {
   const strict = groups.map((samples) => patternOf(samples, new Set()));
   const loose = strict.flatMap((pattern) =>
@@ -26,7 +40,7 @@ export function patternsOf(groups: readonly (readonly Value[])[]): Pattern[] {
   return loose.length === 0 ? strict : groups.map((samples) => patternOf(samples, new Set(loose)));
 }
 
-/** `observed.*.id`, `the order of observed` */
+/** Names the masked parts for the report, such as `observed.*.id` or `the order of observed`. */
 export function maskedIn(patterns: readonly Pattern[]): string[] {
   const parts = patterns.flatMap((pattern) => [...partsOf(pattern)]);
   return distinct(
@@ -42,7 +56,11 @@ export function unstableIn(patterns: readonly Pattern[]): Doubt[] {
   return parts.flatMap(([{ form }, path]) => (form === 'unstable' ? { cause: 'shape' as const, path } : []));
 }
 
-/** A count that each run raises by the same amount was not reset, and masking it would hide a lost update. @param patterns of two orders that have taken turns twice */
+/**
+ * Finds the counts that each run raises by the same amount. The setup did not reset such a count, and masking it
+ * would hide a lost update.
+ * @param patterns those of the two serial orders, which have run alternately, twice each
+ */
 export function growingIn(patterns: readonly Pattern[]): Doubt[] {
   const [first = [], second = []] = patterns.map((pattern) =>
     [...partsOf(pattern)].flatMap(([part, path]) => {
@@ -56,7 +74,10 @@ export function growingIn(patterns: readonly Pattern[]): Doubt[] {
   return first.flatMap(({ path, growth }) => (others.has(growth) ? { cause: 'growth' as const, path } : []));
 }
 
-/** Whether any state would fit. The length of a list counts, and so does an id that a result has too. */
+/**
+ * Whether the observed state is masked so completely that any state would fit. A fixed value, the length of a list,
+ * or an id that also occurs in a result is enough to tell states apart.
+ */
 export function isFullyMasked(pattern: Pattern): boolean {
   const parts = [...partsOf(pattern)];
   const ids = new Set(

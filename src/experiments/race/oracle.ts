@@ -1,4 +1,9 @@
-/** Judges an outcome by those of the operations run one after the other. */
+/**
+ * Judges the outcome of a raced run: it is right if it fits the outcomes of a serial order, in which one operation
+ * runs after the other. The user's `check`, if given, replaces that comparison. An operation may also fail with a
+ * refusal, such as a deadlock error or one that `allow` accepts, provided that it leaves no trace: the outcome must
+ * be the same as if that operation had never started. The generators here yield the runs that they need.
+ */
 
 import { distinct, maxBy } from '#common/collections';
 import { quoteLine } from '#common/safety/quote-line';
@@ -12,18 +17,22 @@ import { isProgrammingError, isRefusal } from './refusals.ts';
 import type { RaceOptions } from './types.ts';
 
 export interface Wrong {
-  /** `rejection` if that is all, `trace` if a refusal has left one, and `outcome` for any other difference. */
+  /**
+   * `rejection`: an operation threw an unexpected error, and nothing else is wrong. `trace`: a refused operation
+   * changed the outcome. `outcome`: any other difference. `hang`: an operation did not end. `check`, `observe`: that
+   * function failed.
+   */
   readonly type: 'outcome' | 'trace' | 'rejection' | 'hang' | 'check' | 'observe';
-  /** The same for the same failure, whichever operation has it. */
+  /** A key that is equal for runs with the same failure, whichever operation has the failure. */
   readonly kind: string;
-  /** From the serial order that comes nearest. For `trace`, from the run without the refused operations. */
+  /** The differences from the most similar serial order. For `trace`, from the run without the refused operations. */
   readonly differences: readonly Difference[];
   /** For `rejection` and `trace`, the operations that rejected. */
   readonly rejected: readonly string[];
 }
 
 export type Rules = Pick<RaceOptions, 'allow' | 'ignore'> & { readonly hasCheck: boolean };
-/** What the search adds to each order. */
+/** Gives the settings, such as the pace, that the search adds to each run that the oracle asks for. */
 type Conditions = () => Omit<Order, 'schedule'>;
 
 export class Oracle {
@@ -35,7 +44,9 @@ export class Oracle {
   readonly #rules: Rules;
   readonly #conditions: Conditions;
   readonly #strip: (outcome: Value) => Value;
-  /** By the operations that took part. Both serial orders come first. */
+  /**
+   * The runs without a race, by the names of their operations in starting order. The two serial orders come first.
+   */
   readonly #runs = new Map<string, PairRun[]>();
   #patterns = new Map<string, Pattern>();
 
@@ -74,13 +85,15 @@ export class Oracle {
     this.#doubt();
   }
 
-  /** Runs all once more. A clock that has ticked since the first runs then shows as varying. */
+  /**
+   * Repeats each order without a race once more. A clock value that has changed since the first runs is then masked.
+   */
   *relearn(): PairSteps {
     for (const [run] of [...this.#runs.values()]) yield* this.#learn(run?.order.schedule.names ?? []);
     if (!this.#rules.hasCheck) this.#doubt();
   }
 
-  /** Undefined if it is right. It may first need the runs of one operation alone. */
+  /** What is wrong with a run, or undefined if it is right. Judging may first need runs of one operation alone. */
   *judge(run: PairRun): PairSteps<Wrong | undefined> {
     const wrong = (
       type: Wrong['type'],
@@ -170,7 +183,10 @@ export class Oracle {
     return isRefusal(error) || Boolean(this.#rules.allow?.(Object(error)));
   }
 
-  /** One operation may fail on purpose, to race its rollback. */
+  /**
+   * Throws if an operation fails in every serial run, apparently by mistake. One of the two may fail on purpose, so
+   * that its rollback is raced.
+   */
   #checkRejections(): void {
     const runs = this.serial.flat();
     const failing = (this.#orders[0] ?? []).filter((name) => runs.every(({ errors }) => errors.has(name)));

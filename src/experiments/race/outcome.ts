@@ -1,4 +1,8 @@
-/** The outcome of a run as plain data, and paths into it. */
+/**
+ * Copies the outcome of a raced run as plain data, so that runs can be compared, and addresses its parts by path. An
+ * outcome is `{ results, observed }`: what each operation returned or threw, and the state that `observe` read
+ * afterward.
+ */
 
 import {
   isAnyArrayBuffer,
@@ -15,12 +19,12 @@ import { orUndefined } from '../machine/or-undefined.ts';
 export type Leaf = string | number | boolean | null | undefined;
 export type Value = Leaf | readonly Value[] | Fields;
 export type Fields = { readonly [key: string]: Value };
-/** The index of an item is a number. */
+/** The keys that lead to a value. The index of a list's item is a number. */
 export type Path = readonly (string | number)[];
 
 const MAX_VALUES = 200_000;
 const MAX_DEPTH = 100;
-/** It takes the place of an item that is ignored, so that the others keep their indexes. */
+/** Replaces an ignored item of a list, so that the other items keep their indexes. */
 const IGNORED = '(ignored)';
 
 export function isList(value: unknown): value is readonly Value[] {
@@ -32,8 +36,8 @@ export function hasFields(value: Value): value is Fields {
 }
 
 /**
- * Copies a value, which may be of a test runner's realm.
- * @param what names it in an error
+ * Copies a value as plain data. The value may come from a test runner's sandbox, where `instanceof` fails.
+ * @param what names the value in an error message
  * @throws UserError if it is too large to compare
  */
 export function snapshot(root: unknown, what: string): Value {
@@ -66,7 +70,7 @@ export function snapshot(root: unknown, what: string): Value {
   return copy(root);
 }
 
-/** Also reads the body of a `Response`, if that is a whole text. */
+/** Like `snapshot`, but also reads the body of a `Response` that is JSON, plain text or HTML. */
 export async function snapshotWithBody(value: unknown, what: string): Promise<Value> {
   const response = Object(value)[Symbol.toStringTag] === 'Response' ? (value as Response) : undefined;
   const type = response?.headers.get('content-type') ?? '';
@@ -112,7 +116,7 @@ export function describeError(error: unknown): string {
   return `${named}${message}${hasReason ? ` (${reason})` : ''}`;
 }
 
-/** Whether anything in it is left to compare. */
+/** Whether a value contains anything that is neither undefined nor ignored. */
 export function hasValues(value: Value): boolean {
   return typeof value === 'object' && value !== null
     ? Object.values(value).some(hasValues)
@@ -127,7 +131,7 @@ export function valueAt(root: Value, path: Path): Value {
   );
 }
 
-/** `observed.*.id`, for all items alike. */
+/** A path as text, with `*` for each index: `observed.*.id`. */
 export function generalPath(path: Path): string {
   return path.map((key) => (typeof key === 'number' ? '*' : key)).join('.');
 }

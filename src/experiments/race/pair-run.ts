@@ -1,4 +1,9 @@
-/** One run of two operations: an order in; their steps and the outcome out. */
+/**
+ * The types for one run of a race between two operations: the `Order` that the search asks for, and the `PairRun`
+ * that it gets back. A step is a request or call that touches data. A stop is the place at which one operation is
+ * held while the other runs. A serial run has no stop: one operation runs after the other. The background is all work
+ * that belongs to neither operation.
+ */
 
 import type { Event } from '../events/event.ts';
 import type { Steps } from '../run.ts';
@@ -10,7 +15,7 @@ export interface Profile {
   /** The longest time without an event. */
   readonly silenceMs: number;
   readonly steps: number;
-  /** Its steps that got the same reply as an earlier one. */
+  /** The number of its steps that got the same reply as an earlier step. */
   readonly repeats: number;
 }
 
@@ -26,7 +31,7 @@ export interface Order {
   readonly schedule: Schedule;
   /** Undefined until the serial orders have run. */
   readonly pace?: Pace | undefined;
-  /** Whether it follows up a finding, and so may run past the budget. */
+  /** Whether the run follows up a finding, and so may go past the time budget. */
   readonly isProof?: boolean;
   readonly isTraced?: boolean;
   /** Whether an operation that waits for a timer counts as blocked. */
@@ -42,7 +47,7 @@ export interface Step {
   /** How many steps of the same operation came before. */
   readonly index: number;
   readonly event: Event;
-  /** Equal for synchronous steps between which nothing else can run. */
+  /** A number that is equal for synchronous steps between which nothing else can run. */
   readonly burst: number;
   reply?: Event;
 }
@@ -51,7 +56,10 @@ export interface Step {
 export const BLOCKS = ['unanswered', 'polling', 'idle'] as const;
 export type Block = (typeof BLOCKS)[number];
 
-/** A line of the sequence. */
+/**
+ * One thing that happened in a run, and a line of the report. `empties`: a write has truncated a file and not yet
+ * filled it.
+ */
 export type Entry =
   | {
       readonly what: 'step' | 'late reply' | 'empties';
@@ -76,7 +84,10 @@ export interface PairRun {
   /** In a serial run, the steps before the second operation started, in the order in which they were asked for. */
   readonly solo: readonly Step[];
   readonly profiles: ReadonlyMap<string, Profile>;
-  /** Why it is not the order that was asked for: the stop never came, or a step that cannot be held passed it. */
+  /**
+   * Why the run did not follow its schedule: the stop was never reached, or a step that cannot be held went past the
+   * stop.
+   */
   readonly miss: 'unreached' | 'passed' | undefined;
   /** How long the first stop lasted. */
   readonly heldMs: number;
@@ -87,5 +98,5 @@ export interface PairRun {
 
 export type PairSteps<Result = void> = Steps<Result, Order, PairRun>;
 
-/** A run was given up. */
+/** Thrown when a run is abandoned because its time is over. */
 export class OutOfTime extends Error {}

@@ -1,4 +1,9 @@
-/** What the outcomes of equal runs have in common, and where another outcome departs from it. */
+/**
+ * Learns a pattern from the outcomes of repeated, identical runs (the samples), and finds where another outcome does
+ * not fit. A value that is equal in all samples is fixed, and must match exactly. A value that varies, such as a time
+ * or an id, is a slot, which accepts other values of its type. This keeps ordinary variation from being reported as a
+ * race.
+ */
 
 import { type Fields, generalPath, hasFields, isList, type Leaf, type Path, type Value } from './outcome.ts';
 
@@ -9,10 +14,12 @@ export type Pattern =
   | { readonly form: 'words'; readonly parts: readonly Pattern[] }
   | { readonly form: 'fields'; readonly fields: ReadonlyMap<string, Pattern> }
   | Items
-  /** The runs disagree in its shape, such as its length. */
+  /** The samples disagree in the shape of this value, such as the length of a list. Any value fits. */
   | { readonly form: 'unstable' };
 
-/** A value that varies. If it is an id, then which ids are equal must stay as it is. */
+/**
+ * A value that varies. Ids that were equal in the samples must stay equal, and ids that differed must still differ.
+ */
 interface Slot {
   readonly form: 'slot';
   readonly samples: readonly Leaf[];
@@ -24,7 +31,10 @@ interface Slot {
 interface Items {
   readonly form: 'items';
   readonly items: readonly Pattern[];
-  /** Set if their order varies: the words by which they are sorted, which are those that all runs have. */
+  /**
+   * Set if the order of the items varies: the words that all samples have, by which the items are sorted for
+   * comparison.
+   */
   readonly stable?: ReadonlySet<string>;
   /** Set for an object whose keys vary. Its items are its entries. */
   readonly isKeyed?: boolean;
@@ -32,19 +42,27 @@ interface Items {
 
 export interface Difference {
   readonly path: Path;
-  /** For an id: the other one, to which it should be equal or not. */
+  /**
+   * For an id: the path of the id that it was compared with, and whether the two are equal in the outcome that does
+   * not fit.
+   */
   readonly other?: { readonly path: Path; readonly isEqual: boolean };
 }
 
-/** What parts words. It is kept, so words have the even positions. */
+/** The separators between words. `split` keeps them because of the group, so words have the even positions. */
 const BETWEEN = /([\s"'`,;(){}[\]=]+)/;
 const TIME = /\d{4}-\d\d-\d\d|\d\d:\d\d|^[\d.]+[a-zµ]{0,2}$/;
+/** Times within half an hour of the samples count as the same reading of the clock. */
 const SAME_TIME_MS = 30 * 60_000;
+/** A varying text needs this length to count as an id, such as `3f9a07c2`. */
 const MIN_ID_CHARS = 8;
-/** A larger number is taken for a time. */
+/** A larger number is taken for a timestamp: 1e9 seconds since 1970 is the year 2001. */
 const MAX_COUNT = 1e9;
 
-/** @param loose the general paths of numbers and booleans that vary in other runs */
+/**
+ * The pattern of some samples.
+ * @param loose paths, with `*` for each index, of numbers and booleans that vary in other runs
+ */
 export function patternOf(samples: readonly Value[], loose: ReadonlySet<string>, path: Path = []): Pattern {
   const [first] = samples;
   if (samples.every(isList)) return itemsOf(samples, loose, path);
@@ -61,7 +79,7 @@ export function patternOf(samples: readonly Value[], loose: ReadonlySet<string>,
         );
       return { form: 'fields', fields: new Map(keys.map((key) => [key, of(key)])) };
     }
-    // A result has either a value or an error.
+    // The result of an operation has either `value` or `error`, so varying keys there mean an unstable shape.
     const entries =
       path[0] === 'results' && path.length === 2
         ? undefined
@@ -103,17 +121,20 @@ export function patternOf(samples: readonly Value[], loose: ReadonlySet<string>,
   return { form: 'slot', samples, isId: isNew && (samples.every(isToken) || isCounter(samples)) };
 }
 
-/** Whether they are small whole numbers that grow from run to run. */
+/** Whether the samples are whole numbers below `MAX_COUNT` that grow from run to run. */
 export function isCounter(samples: readonly Leaf[]): boolean {
   const counts = samples.map((one) => (/^\d{1,9}$/.test(String(one)) ? Number(one) : Number.NaN));
   return counts.every((count, i) => count < MAX_COUNT && count > (counts[i - 1] ?? -1));
 }
 
-/** A time that follows the clock is masked, but not by days: an expiry may have been extended once instead of twice. */
+/**
+ * Whether a value is a time far from the samples' times, which are close together. Such a time is a real difference:
+ * an expiry may have been extended once instead of twice.
+ */
 function isOtherTime({ samples }: Slot, value: Value): boolean {
   const [time = Number.NaN, ...times] = [value, ...samples].map((one) => {
     if (typeof one === 'string') return /^\d{4}-\d\d-\d\d[T ]/.test(one) ? Date.parse(one) : Number.NaN;
-    // In seconds or in milliseconds, until the year 2286.
+    // Numbers below 1e10 are seconds and numbers below 1e13 are milliseconds. Both ranges end in the year 2286.
     return typeof one === 'number' && one > MAX_COUNT && one < 1e13
       ? one < 1e10
         ? 1_000 * one
@@ -175,7 +196,10 @@ function sortedEntries(
 
 /** The outermost places at which an outcome does not fit. */
 export function differencesOf(pattern: Pattern, outcome: Value): Difference[] {
-  /** By the samples of an id, where it was first met. And by a field's name and value, the id that has it. */
+  /**
+   * `met` has the first place and value of each id, keyed by its samples. `taken` has the first id with each field
+   * name and value.
+   */
   const [met, taken] = [
     new Map<string, { path: Path; value: Value }>(),
     new Map<string, { path: Path; slot: Slot }>(),
@@ -194,7 +218,7 @@ export function differencesOf(pattern: Pattern, outcome: Value): Difference[] {
     if (!list || list.length !== items.length) return [{ path }];
     const entries = stable ? sortedEntries(list, stable) : [...list.entries()];
     const found = entries.flatMap(([index, item], i) => compare(items[i] as Pattern, item, [...path, index]));
-    // Its indexes mean nothing to a reader.
+    // The indexes of sorted items or of an object's entries mean nothing to a reader, so the whole value is reported.
     return found.length > 0 && (stable || isKeyed) ? [{ path }] : found;
   }
 

@@ -1,4 +1,9 @@
-/** From the serial runs to the orders that are tried, and to what counts as blocked. */
+/**
+ * Plans the schedules of a race from its serial runs, in which one of the two operations ran after the other. A step
+ * is a request or call that touches data. A schedule holds one operation at a stop, before or within a step, while
+ * the other operation runs. Two steps conflict if they share a key and one of them writes. The background is the work
+ * of neither operation. An event that `isUnsafe`, such as a synchronous call in this thread, cannot be held.
+ */
 
 import { distinct } from '#common/collections';
 import { shareKey } from '../events/keys.ts';
@@ -8,14 +13,22 @@ import { THIS_PROCESS } from '../preloads/this-thread.ts';
 import type { Pace, PairRun, Profile, Step } from './pair-run.ts';
 import { AMID, type Schedule, type Stop } from './schedule.ts';
 
-/** The stops of one sort are tried before those of the next. */
+/**
+ * Stops of a lower rank are tried first. A stop comes before a conflicting write that follows a read, before another
+ * conflicting step, before any other request, within the write of a file (`torn`), in the background, or before a
+ * reply.
+ */
 const RANKS = { afterRead: 0, beforeConflict: 1, request: 2, torn: 3, background: 4, reply: 5 };
 
 interface RankedStop extends Stop {
   readonly rank: number;
 }
 
-/** The first runs also connect and load modules, so their silences do not count. @param warm the last run of each serial order */
+/**
+ * The usual timing of the operations, by which later runs tell that one is blocked. The first runs also connect and
+ * load modules, so their silences do not count.
+ * @param warm the last run of each serial order
+ */
 export function paceOf(all: readonly PairRun[], warm: readonly PairRun[]): Pace {
   const most = (runs: readonly PairRun[], name: string, key: keyof Profile): number =>
     Math.max(...runs.map(({ profiles }) => profiles.get(name)?.[key] ?? 0));
@@ -35,14 +48,20 @@ export function paceOf(all: readonly PairRun[], warm: readonly PairRun[]): Pace 
   };
 }
 
-/** Whether an operation can be stopped amid its work. The end of a program tells nothing of what that does. */
+/**
+ * Whether an operation has a step that can be held. Running a program does not count, since that step shows nothing
+ * of the program's work.
+ */
 export function canBeStopped(name: string, runs: readonly PairRun[]): boolean {
   return stepsIn(runs).some(
     ({ who, event }) => who === name && !event.isUnsafe && event.kind !== KINDS.program,
   );
 }
 
-/** The programs in other languages that an operation ran, and during which none of its children made a step. */
+/**
+ * The programs, other than Node.js and Python, that an operation ran, and during which no child process reported a
+ * step.
+ */
 export function unseenPrograms(runs: readonly PairRun[]): string[] {
   const names = runs.flatMap((run) => {
     const steps = stepsIn([run]);
@@ -57,7 +76,10 @@ export function unseenPrograms(runs: readonly PairRun[]): string[] {
   return distinct(names);
 }
 
-/** @param orders the runs of each serial order */
+/**
+ * The schedules to try: both operations at once, then those with one stop, then those with two if `switches` is 2.
+ * @param orders the runs of each serial order
+ */
 export function planOf(orders: readonly (readonly PairRun[])[], switches: number): Schedule[] {
   const all = stepsIn(orders.flat());
   const sides = orders.map((runs) => {
@@ -83,7 +105,10 @@ export function planOf(orders: readonly (readonly PairRun[])[], switches: number
   ];
 }
 
-/** Whether the order of two steps can matter. One without keys, such as taking an advisory lock, may touch anything of its kind. */
+/**
+ * Whether the order of two steps can matter. A step without keys, such as taking an advisory lock, may touch anything
+ * of its kind.
+ */
 export function mayConflict({ event: a }: Step, { event: b }: Step): boolean {
   const [these, those] = [a.meaning, b.meaning];
   const isShared =
@@ -102,7 +127,7 @@ function ownStops(solo: readonly Step[], who: string | undefined, all: readonly 
   return steps.flatMap((step, after) => {
     const { event, reply } = step;
     const before = steps[after - 1];
-    // Programs share no memory, so only the order of their requests matters, and not that of a file which nobody changes.
+    // Programs share no memory, so a stop before a read is useless if nothing else writes that data, such as a file.
     const isInProgram = event.actor.process !== THIS_PROCESS;
     if (isInProgram && event.kind.needsConflict && event.meaning.access === 'read' && !conflicts.has(step))
       return [];

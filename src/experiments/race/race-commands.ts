@@ -1,4 +1,7 @@
-/** `dsdebug race`: two shell commands as the operations. */
+/**
+ * `dsdebug race`: runs two shell commands against each other in many orders, and compares each outcome with those of
+ * running one after the other. This file wraps the commands as the operations of a `RaceSession`.
+ */
 
 import { shellQuote } from '#common/safety/command-line';
 import { UserError } from '#common/user-error';
@@ -15,7 +18,7 @@ import type { RaceOptions, RaceReport } from './types.ts';
 
 export interface CommandRace
   extends Pick<RaceOptions, 'ignore' | 'switches' | 'schedule' | 'budgetMs' | 'signal'> {
-  /** They are called `a` and `b`. */
+  /** The report calls the two commands `a` and `b`. */
   readonly commands: readonly [string, string];
   /** The path of a system file. */
   readonly system: string | undefined;
@@ -24,7 +27,7 @@ export interface CommandRace
   /** A command that fails and has printed one of these texts has refused deliberately. */
   readonly allow: readonly string[];
   say(message: string): void;
-  /** Gets a function that words the progress. */
+  /** Called at the start, with a function that describes the current progress. */
   onStart(progress: () => string): void;
 }
 
@@ -73,7 +76,10 @@ export async function raceCommands(race: CommandRace): Promise<RaceReport> {
   }
 }
 
-/** JSON as its data, so that paths lead into it. Any other output is its line, or the list of its lines. */
+/**
+ * Parses the output of `--observe`. JSON becomes data, so that paths lead into it. Other output becomes one line or a
+ * list of lines.
+ */
 function dataOf({ text, isWhole }: { text: string; isWhole: boolean }): unknown {
   if (!isWhole)
     throw new UserError('--observe has printed too much to compare. Let it print only what matters.');
@@ -83,7 +89,7 @@ function dataOf({ text, isWhole }: { text: string; isWhole: boolean }): unknown 
   return lines.length === 1 ? lines[0] : lines.map(parsed);
 }
 
-/** Two ids of 64 bits may be the same number. */
+/** Keeps a large integer as its text, because two different 64-bit ids may round to the same number. */
 function keepDigits(_key: string, value: unknown, context?: { source?: string }): unknown {
   return Number.isInteger(value) && !Number.isSafeInteger(value) ? context?.source : value;
 }

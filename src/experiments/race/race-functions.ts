@@ -1,4 +1,7 @@
-/** `race` in the library. This module is an entry point, which is loaded outside the sandbox of a test runner. */
+/**
+ * The library's `race`: runs two functions against each other in many orders, and throws unless every outcome is
+ * right. This module is an entry point, which is loaded outside the sandbox of a test runner.
+ */
 
 import { addAbortListener } from 'node:events';
 import { UserError } from '#common/user-error';
@@ -12,7 +15,10 @@ type Rule = readonly [expected: string, isValid: (value: unknown) => boolean];
 
 const isFunction = (value: unknown): boolean => typeof value === 'function';
 const FUNCTION: Rule = ['a function', isFunction];
-/** They are checked without a schema, whose library would take a tenth of a second to load. */
+/**
+ * What each option must be. The options are checked without a schema, whose library would take a tenth of a second to
+ * load.
+ */
 const RULES: Readonly<Record<keyof RaceOptions, Rule>> = {
   setup: FUNCTION,
   operations: [
@@ -36,11 +42,14 @@ const RULES: Readonly<Record<keyof RaceOptions, Rule>> = {
   signal: ['an AbortSignal', (value) => isFunction(Object(value).throwIfAborted)],
 };
 
-/** Calls take turns, since each would see the steps of the other. */
+/** Calls of `race` run one at a time, since each would see the requests of the other. */
 let lastTurn: Promise<unknown> = Promise.resolve();
 let current: RaceSources | undefined;
 
-/** @param frames those of the caller, at which a runner points @throws an error with the report, unless its verdict is `passed` */
+/**
+ * @param frames the caller's stack frames, so that a test runner points at the test
+ * @throws an error with the report, unless its verdict is `passed`
+ */
 export async function raceFunctions(options: RaceOptions, frames = ''): Promise<RaceReport> {
   checkOptions(options);
   if (current?.tasks.getStore() !== undefined)
@@ -52,7 +61,7 @@ export async function raceFunctions(options: RaceOptions, frames = ''): Promise<
   await sources.watchThisThread();
   const report = await session.run(sources, OF_LIBRARY);
   if (report.verdict === 'passed') return report;
-  // A runner would print each enumerable property after the message.
+  // The properties are not enumerable, because a test runner would print them after the message.
   throw Object.defineProperties(new Error(report.text), {
     name: { value: 'RaceError', writable: true },
     stack: { value: `RaceError: ${report.text}\n${frames}`, writable: true },

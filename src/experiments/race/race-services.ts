@@ -1,4 +1,6 @@
-/** The services of a system file, beside which two commands race. */
+/**
+ * Starts, resets and stops the services of a system file, such as a database, for the two commands of `dsdebug race`.
+ */
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -13,10 +15,13 @@ import { closeWorkspace, openWorkspace, type Workspace } from '../system/workspa
 export class RaceServices implements AsyncDisposable {
   readonly #workspace: Workspace;
   #system: System | undefined;
-  /** Its logs are kept if it has failed, since the error names them. */
+  /** After a failed start or reset the logs are kept, since the error message names them. */
   #hasFailed = false;
 
-  /** The raced commands take the place of its command, its check and its faults. @throws UserError if it is not valid */
+  /**
+   * Reads a system file, ignoring its command, check and faults: the raced commands replace them.
+   * @throws UserError if the file is not valid
+   */
   static async open(file: string, say: (message: string) => void): Promise<RaceServices> {
     const spec = {
       ...readSystemFile(file),

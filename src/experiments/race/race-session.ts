@@ -1,4 +1,7 @@
-/** Takes a race from its settings to its report. */
+/**
+ * Drives one race between two operations, for both the library and the command line: `PairSearch` asks for runs,
+ * `Runner` makes them, and `reportOf` gives the verdict.
+ */
 
 import { performance } from 'node:perf_hooks';
 import { UserError } from '#common/user-error';

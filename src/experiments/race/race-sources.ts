@@ -1,4 +1,9 @@
-/** The sources of one race, which tell whose step each event is. */
+/**
+ * Sets up the sources of one race, and attributes each event to an operation. A source reports events, such as
+ * requests and file accesses, and can make them wait. Here the sources are preloads: hooks in this thread and in the
+ * Node.js and Python programs that an operation starts. A task is a number that identifies one operation in one run,
+ * and follows its asynchronous calls.
+ */
 
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { errorMessage } from '#common/errors';
@@ -23,7 +28,7 @@ const UNSEEN = {
   worker: 'starts a worker thread, whose steps cannot be held. Race two processes instead',
   http2: 'uses an HTTP/2 session from before the race, whose steps cannot be held. Connect in setup',
 };
-/** Passes on the connections that no preload has. */
+/** A source without events, which reports every connection that no preload has seen as unseen. */
 const STRAYS: Source = { kinds: [], async start() {}, unseen: ({ connections }) => [...connections] };
 
 /** What the sources know of one run. */
@@ -31,7 +36,7 @@ export interface RunScope extends Disposable {
   /** Each operation has a new task in each run, so that what is left of an earlier run is background. */
   readonly tasks: ReadonlyMap<string, number>;
   whoOf(event: Event): string | undefined;
-  /** Whether an operation has started one. */
+  /** Whether an operation has started a program. */
   hasPrograms(): boolean;
   /** Ends the watch. @returns sentences without a full stop about the work that was not seen */
   unseen(): string[];
@@ -39,7 +44,7 @@ export interface RunScope extends Disposable {
 
 export class RaceSources implements AsyncDisposable {
   readonly journal = new Journal();
-  /** 0 during the set-up and the like. */
+  /** The task of the running code. It is 0 in the user's other functions, such as `setup`. */
   readonly tasks = new AsyncLocalStorage<number | undefined>();
   readonly #resources = new AsyncDisposableStack();
   readonly #host = {
@@ -53,7 +58,7 @@ export class RaceSources implements AsyncDisposable {
   #thread: ThisThread | undefined;
   #preloads: Preloads | undefined;
   #lastTask = 0;
-  /** Those of the current run. */
+  /** The names of the current run's operations, by task. */
   #names = new Map<number | undefined, string>();
   #programs: (() => number[])[] = [];
   readonly #unseen = new Set<string>();
@@ -69,7 +74,7 @@ export class RaceSources implements AsyncDisposable {
     this.journal.watch({ onArrival });
   }
 
-  /** Without this, only the programs of the operations are seen. */
+  /** Hooks this thread. Without this call, only the programs that the operations start are seen. */
   async watchThisThread(): Promise<void> {
     this.#thread = this.#resources.use(
       new ThisThread({
@@ -87,7 +92,10 @@ export class RaceSources implements AsyncDisposable {
     await this.#thread.start(this.journal);
   }
 
-  /** How the running operation must start a program. Undefined for any other work. */
+  /**
+   * Adds the preloads to a program that an operation is about to start. Undefined outside an operation, or if
+   * preloads cannot work.
+   */
   extend(launch: Launch): Launch | undefined {
     const task = this.tasks.getStore();
     if (!this.#names.has(task) || !canPreload()) return undefined;
@@ -145,7 +153,7 @@ export class RaceSources implements AsyncDisposable {
     return this.#resources.disposeAsync();
   }
 
-  /** Its socket listens at once. */
+  /** The start is not awaited, because the preloads' socket listens at once. */
   #startPreloads(): Preloads {
     const preloads = this.#resources.use(new Preloads(this.#host));
     preloads.start(this.journal).catch(this.#host.onProblem);

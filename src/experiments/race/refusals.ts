@@ -1,6 +1,10 @@
-/** Sorts errors: those with which a database or a lock says that another was first, and mistakes in the code. */
+/**
+ * Classifies the errors of raced operations. A refusal is an error with which a database or a lock says that another
+ * client came first, such as a deadlock; a race accepts it if the operation changed nothing. A programming error is a
+ * mistake in the code, such as a `TypeError`.
+ */
 
-/** PostgreSQL, MySQL, SQLite, MongoDB, Prisma, and the locks of files. */
+/** The refusal codes of PostgreSQL, MySQL, SQLite, MongoDB, Prisma and file locks. */
 const CODES =
   /^(?:40001|40P01|55P03|ER_LOCK_(?:DEADLOCK|WAIT_TIMEOUT|NOWAIT)|ER_CHECKREAD|SQLITE_(?:BUSY|LOCKED)\w{0,20}|WriteConflict|P2034|ELOCKED)$/;
 const NAMES = /Locked|OptimisticLock|Conflict|^WatchError$|^VersionError$/;
@@ -26,7 +30,7 @@ export function isRefusal(error: unknown, depth = 0): boolean {
   );
 }
 
-/** One with a cause only passes on another error, as the `TypeError` of `fetch` does. */
+/** An error with a cause does not count: it only passes on another error, as the `TypeError` of `fetch` does. */
 export function isProgrammingError(error: unknown): boolean {
   const { name, cause } = Object(error);
   return ['TypeError', 'ReferenceError', 'SyntaxError'].includes(name) && cause === undefined;

@@ -1,4 +1,7 @@
-/** The report of a race as a page. */
+/**
+ * Renders the report of `dsdebug race` as an HTML or Markdown page, with the steps and outcomes of each order that
+ * failed.
+ */
 
 import { type PageDocument, section } from '#reports/document';
 import { renderHtmlPage } from '#reports/html';
@@ -11,7 +14,7 @@ const HEADS = {
   incomplete: { title: 'An incomplete race', lead: 'medium' },
 } as const;
 
-/** @param commands masked, each after its name */
+/** @param commands the raced commands without their secrets, each after its name */
 export function renderRacePage(
   { verdict, text, findings }: RaceReport,
   commands: readonly string[],
@@ -38,7 +41,7 @@ export function renderRacePage(
           },
         ]),
       ),
-      // The indented lines are above, and those that end in a colon only introduce them.
+      // The sections above already show the indented lines, and lines that end in a colon only introduce those.
       ...section('Notes', 2, [
         { list: lines.filter((line) => !line.startsWith(' ') && !line.endsWith(':')) },
       ]),

@@ -1,4 +1,9 @@
-/** The verdict of a race, and its text. */
+/**
+ * Turns a finished search into the verdict and text of a race between two operations. The verdict is `found` if a
+ * wrong outcome (a suspect) came again when its order was repeated, `incomplete` if a gap such as unseen work or lack
+ * of time prevents a pass, and otherwise `passed`. Outcomes are compared with the serial orders, in which one
+ * operation runs after the other. A value that varies even between those is masked, which means not compared.
+ */
 
 import { distinct, firstOfEach } from '#common/collections';
 import { counted } from '#common/plural';
@@ -59,6 +64,10 @@ export function reportOf(search: PairSearch, settings: ReportSettings): RaceRepo
   });
 }
 
+/**
+ * Sorts first the suspects that repeat most reliably, then those with fewer stops. A schedule without a stop comes
+ * last.
+ */
 function byMerit(a: Suspect, b: Suspect): number {
   const stops = ({ run }: Suspect): number => run.order.schedule.stops.length || Infinity;
   return (
@@ -132,7 +141,7 @@ function describePassed(search: PairSearch, settings: ReportSettings, seconds: s
   ].filter((line) => line !== false);
 }
 
-/** Why a race without a finding has not passed. */
+/** The reasons why a race without a finding has not passed, a sentence each. */
 function gapsOf(search: PairSearch, settings: ReportSettings): string[] {
   const { oracle, end, missed, suspects, ofDelay, plan } = search;
   const { names, dialect, hasSchedule, hasObserver } = settings;

@@ -1,4 +1,8 @@
-/** Runs two operations under one schedule. */
+/**
+ * Runs two operations once under a schedule. A schedule runs them one after the other, both at once, or with stops:
+ * the first operation is held at one of its steps (a request or call), the second runs until it ends or is blocked,
+ * and the first is released. The background is the work that belongs to neither operation.
+ */
 
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { performance } from 'node:perf_hooks';
@@ -14,11 +18,13 @@ import { Waits } from './waits.ts';
 const GRACE_MS = 1_500;
 /** The background may take this long to reach a stop after the operation has ended. */
 const LATE_STOP_MS = 150;
-/** From the longest silence in a serial run, the longest that is expected. */
+/**
+ * The longest pause expected between two steps is the longest silence of a serial run times `factor`, plus `extraMs`.
+ */
 const PAUSE = { factor: 1.5, extraMs: 5 };
 
 export interface Operations {
-  /** @returns when it has ended. It never rejects. */
+  /** @returns the result, once the operation has ended. The promise never rejects. */
   run(name: string): Promise<RaceResult>;
   onEnded(name: string, result: RaceResult): void;
 }
@@ -28,7 +34,7 @@ export type RunRecord = Pick<
   'entries' | 'solo' | 'profiles' | 'hung' | 'miss' | 'heldMs' | 'unseen'
 >;
 
-/** Nothing is held when it settles. @throws the reason of the signal */
+/** No event is still held when the promise settles. @throws the reason of the signal */
 export async function runSchedule(
   sources: RaceSources,
   order: Order,
@@ -157,7 +163,8 @@ class ScheduledRun implements AsyncDisposable {
       await this.#runAlone(stopped === second ? first : second, () => hasTurned() || two?.isReached === true);
       if (!hasTurned()) break;
     }
-    // It may wait in the queue of a client that they share. They take turns there if no reply comes before the other's next request.
+    // The idle operation may be waiting in the queue of a client that both share. Delaying the replies lets each
+    // operation queue its next request first, so that the two alternate.
     if (two === undefined && this.#traffic.entries.at(-1)?.what === 'idle')
       one?.slowDown(this.#longestPauseMs);
     const miss = this.#hasPassed(second) ? 'passed' : undefined;

@@ -1,4 +1,8 @@
-/** Makes one run from its set-up to its teardown, within the time that is left. */
+/**
+ * Makes one run of a race within the time that is left: calls `setup`, runs the two operations under a schedule,
+ * calls `observe` and `check`, and then `teardown`. The operations' results and the observed state are copied as the
+ * run's outcome.
+ */
 
 import { addAbortListener } from 'node:events';
 import { performance } from 'node:perf_hooks';
@@ -9,9 +13,12 @@ import type { RaceSources } from './race-sources.ts';
 import { runSchedule } from './run-schedule.ts';
 import type { RaceOptions, RaceResult } from './types.ts';
 
-/** A run that follows up a finding may take this many times the longest serial run. */
+/**
+ * A run that follows up a finding ignores the budget. It may take `factor` times the longest serial run, and at least
+ * `minMs`.
+ */
 const PROOF = { factor: 30, minMs: 45_000 };
-/** A teardown after a run that was given up may be stuck for the same reason. */
+/** The time for a teardown after an abandoned run, since the teardown may be stuck for the same reason. */
 const LAST_TEARDOWN_MS = 6_000;
 /** A longer time would overflow a timer. */
 const MAX_MS = 2 ** 31 - 1;
@@ -19,7 +26,7 @@ const MAX_MS = 2 ** 31 - 1;
 /** What is raced. */
 export interface Subject
   extends Pick<RaceOptions, 'setup' | 'operations' | 'observe' | 'teardown' | 'check' | 'signal'> {
-  /** What of an error is part of the outcome. By default its name and its message. */
+  /** The text that stands for an error in the outcome. By default, the error's name and message. */
   nameError?(error: unknown): string;
 }
 
@@ -105,7 +112,10 @@ export class Runner {
     };
   }
 
-  /** Runs the user's code as no operation's work. @throws the reason of the signal, without waiting any longer */
+  /**
+   * Runs the user's code outside both operations, as task 0.
+   * @throws the reason of the signal, without waiting any longer
+   */
   async #within<Result>(signal: AbortSignal, work: () => Result): Promise<Awaited<Result>> {
     const { promise, resolve, reject } = Promise.withResolvers<Awaited<Result>>();
     this.#sources.tasks.run(0, () => Promise.try(work)).then(resolve, reject);

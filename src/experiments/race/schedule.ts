@@ -1,5 +1,7 @@
 /**
- * An order of two operations, and its text.
+ * A schedule is the order in which two raced operations run. This file formats and parses its text. A step is a
+ * request or call that touches data, and a stop is the place at which an operation is held. For the operations `ada`
+ * and `ben`:
  *
  *     ada ben                  one after the other
  *     ada & ben                both at once
@@ -15,25 +17,25 @@ import { UserError } from '#common/user-error';
 export interface Stop {
   /** The operation that is stopped. Undefined for the background. */
   readonly who: string | undefined;
-  /** The number of its steps before the stop, and perhaps the part of one. */
+  /** The number of steps before the stop, plus a fraction from `AMID` if the stop is within a step. */
   readonly after: number;
 }
 
 export interface Schedule {
-  /** The operations that take part, as they start. */
+  /** The operations that take part, in the order in which they start. */
   readonly names: readonly string[];
   readonly isTogether?: boolean;
-  /** The first is reached before the second operation starts, and the second is that one's. */
+  /** The first stop is reached before the second operation starts. A second stop belongs to the second operation. */
   readonly stops: readonly Stop[];
 }
 
-/** The part of a step before a stop that comes amid it. */
+/** The fractions that mark a stop within a step: after a file was emptied, or before a reply is delivered. */
 export const AMID = { file: 0.25, reply: 0.5 } as const;
 
 const BACKGROUND = '/background';
 const COUNT = /^\d{1,9}(?:\.2?5)?$/;
 
-/** A name as a schedule has it. */
+/** An operation's name as it is written in a schedule, with `-` for spaces and other separators. */
 export function wordOf(name: string): string {
   return name.replace(/[^\p{L}\p{N}_.-]+/gu, '-');
 }

@@ -1,4 +1,9 @@
-/** The strategy of a race: learn from the serial orders, try each planned order, and repeat what is wrong. */
+/**
+ * The strategy of a race between two operations. It runs them one after the other (the serial orders) to learn the
+ * right outcomes, tries each planned schedule, and repeats those with a wrong outcome (the suspects). A schedule
+ * holds one operation at a stop while the other runs. The search does no I/O: it yields the runs that it needs, and
+ * gets their results back.
+ */
 
 import { perform, type Strategy } from '../run.ts';
 import { Oracle, type Rules, type Wrong } from './oracle.ts';
@@ -6,16 +11,19 @@ import { BLOCKS, type Order, OutOfTime, type Pace, type PairRun, type PairSteps 
 import { paceOf, planOf } from './plan.ts';
 import type { Schedule } from './schedule.ts';
 
-/** Each repeat of a hang takes seconds. */
+/** How often a suspect is repeated. A hang gets fewer repeats, because each takes seconds. */
 const REPEATS = { usual: 5, hang: 2 };
 const TRIES_TO_REACH = 3;
-/** Of the orders with the same failure, so many are repeated. */
+/** The most suspects that are kept and repeated for one kind of failure. */
 const MAX_PER_KIND = 3;
-/** A failure that does not always repeat may be a value that seldom varies, so the serial orders run this often again. */
+/**
+ * A failure that does not always repeat may only be a value that seldom varies. The serial orders run up to this many
+ * more times to find out.
+ */
 const EXTRA_ROUNDS = 12;
 
 export interface Suspect {
-  /** The run that showed it, or a repeat with all source lines. */
+  /** The run that showed the failure, or the last repeat, which records all source lines. */
   run: PairRun;
   wrong: Wrong;
   /** The number of its order in the plan, from 1. */
@@ -29,7 +37,7 @@ export interface SearchSettings extends Rules {
   readonly switches: number;
   /** The only order to try. */
   readonly schedule: Schedule | undefined;
-  /** Whether an error that a run throws must end all at once. */
+  /** Whether an error that a run throws must end the search without a report. */
   isFatal(error: unknown): boolean;
 }
 
@@ -46,7 +54,7 @@ export class PairSearch implements Strategy<Order, PairRun> {
   /** The failures that the hold causes by itself, as by outlasting a time-out. */
   readonly ofDelay: Suspect[] = [];
   readonly unseen = new Set<string>();
-  /** Set if it could not go on. */
+  /** Set if an error ended the search early. */
   end: { readonly error: unknown } | undefined;
   readonly #settings: SearchSettings;
   #pace: Pace | undefined;
@@ -68,7 +76,7 @@ export class PairSearch implements Strategy<Order, PairRun> {
     yield* this.#guarded(this.#conclude());
   }
 
-  /** @returns whether it came to its end */
+  /** @returns whether the steps finished without an error */
   *#guarded(steps: PairSteps): PairSteps<boolean> {
     try {
       yield* steps;
@@ -111,7 +119,8 @@ export class PairSearch implements Strategy<Order, PairRun> {
         continue;
       }
       this.suspects.push(suspect);
-      // A hold explains more, and repeats better, so both at once waits until no hold has done the same.
+      // A schedule with a stop explains more and repeats better. A failure with both operations started at once is
+      // therefore confirmed last, in `#conclude`.
       if (schedule.isTogether) continue;
       yield* this.#confirm(suspect);
       if (this.suspects.some(isCertain)) return;
@@ -134,7 +143,8 @@ export class PairSearch implements Strategy<Order, PairRun> {
     for (let tries = 1; ; tries++) {
       let run = yield* this.#run({ schedule });
       let wrong = yield* this.oracle.judge(run);
-      // Its timer was a time-out, which only the hold has let run out.
+      // The operation's timer may be a timeout that expired only because of the hold, so retry without waiting for
+      // timers.
       if (wrong?.type === 'rejection' && run.entries.some(({ what }) => what === 'sleeps')) {
         run = yield* this.#run({ schedule, isImpatient: true });
         wrong = yield* this.oracle.judge(run);
@@ -146,14 +156,20 @@ export class PairSearch implements Strategy<Order, PairRun> {
     }
   }
 
-  /** A fix may have made one step out of two. The schedule of a regression test then stands for the end of the operation. */
+  /**
+   * Whether a run missed its stop. A fix may have merged two steps into one, so a schedule that the user gave still
+   * counts as followed if the operation ends right at the stop.
+   */
   #isMissed({ miss, profiles, order }: PairRun): boolean {
     const { who = '', after = 0 } = order.schedule.stops[0] ?? {};
     const hasEndedThere = miss === 'unreached' && profiles.get(who)?.steps === Math.ceil(after);
     return miss !== undefined && !(hasEndedThere && this.#settings.schedule);
   }
 
-  /** Whether it also fails if the hold is as long, and the other operation runs only afterward. */
+  /**
+   * Whether the delay alone causes the failure: a control run holds for as long, but starts the other operation only
+   * afterward.
+   */
   *#isOfDelay({ run, wrong }: Suspect): PairSteps<boolean> {
     const control = yield* this.#run({ ...run.order, delayMs: run.heldMs });
     if ((yield* this.oracle.judge(control))?.kind !== wrong.kind) return false;

@@ -1,4 +1,8 @@
-/** The steps of a failing run that bring its outcome about, a line each. */
+/**
+ * Lists the steps that explain a failing run of a race, a line each. A step is a request or call that touches data,
+ * and its keys name that data. A stop is the place at which one of the two operations was held. Of a long run, only
+ * the most relevant steps are shown.
+ */
 
 import { memoize } from '#common/collections';
 import { counted } from '#common/plural';
@@ -42,7 +46,10 @@ export function sequenceOf(run: PairRun): string[] {
   ];
 }
 
-/** A queue makes the request of one operation in the context of the other, which then has more steps than ever. */
+/**
+ * A note for when steps may be attributed wrongly. A shared queue can send one operation's request in the context of
+ * the other, which then has more steps than in any serial run.
+ */
 function doubtOfNames({ entries, profiles, order }: PairRun): string[] {
   const waiting = entries.find(({ what }) => what === 'idle')?.who;
   const [other] = order.schedule.names.filter(
@@ -70,7 +77,7 @@ function describe(
   return `${wordsOf(event)}${replyOf(reply)}${siteOf(event, scene)}${late.has(step) ? '  [its reply is held]' : ''}`;
 }
 
-/** Keeps the first of each poll. */
+/** Keeps only the first step of each series of polls. */
 function withoutPolls(entries: readonly Entry[]): Entry[] {
   let stretch = 0;
   const alike = Map.groupBy(entries, ({ what, who, step }, i) => {
@@ -81,7 +88,11 @@ function withoutPolls(entries: readonly Entry[]): Entry[] {
   return entries.filter((entry) => !polls.has(entry));
 }
 
-/** The steps around each switch and those that failed come first, and then the others on their keys. */
+/**
+ * Chooses the entries to show. The topics are the steps next to a stop and the steps that failed. They score highest,
+ * then steps like them, then writes to their keys or with a conflict, then reads. Only the order of the scores
+ * matters.
+ */
 function choose(entries: readonly Entry[], { order, errors }: PairRun): Set<Entry> {
   const steps = entries.flatMap(({ what, step }) => (what === 'step' ? step : []));
   if (steps.length <= FEW_STEPS) return new Set(entries);
@@ -96,7 +107,7 @@ function choose(entries: readonly Entry[], { order, errors }: PairRun): Set<Entr
     .filter((step) => distance(step) < 1 || lasts.includes(step) || step.reply?.outcome !== undefined)
     .slice(0, MAX_STEPS / 2);
   const firsts = [...new Map(steps.map((step) => [`${step.who} ${step.event.meaning.head}`, step])).values()];
-  // Such as the folder that has all files.
+  // A key that all steps share, such as the folder of all files, says nothing about relevance.
   const isCommon = memoize((key: string) => firsts.every(({ event }) => shareKey([key], event.meaning.keys)));
   const scoreOf = (step: Step): number => {
     const { keys, access, head } = step.event.meaning;

@@ -1,4 +1,6 @@
-/** Runs the shell lines of a race, beside the services of a system if there is one. */
+/**
+ * Runs the shell commands of `dsdebug race`, collects their output, and ends the processes that they leave running.
+ */
 
 import type { Readable } from 'node:stream';
 import { finished } from 'node:stream/promises';
@@ -13,7 +15,7 @@ import type { RaceServices } from './race-services.ts';
 import type { RaceSources } from './race-sources.ts';
 
 const MAX_OUTPUT_BYTES = 4 * MIB;
-/** A process that it has left running may keep its output open. */
+/** The wait for output after a command exits. A process that the command left running may keep the pipe open. */
 const LAST_OUTPUT_MS = 100;
 const GRACE_MS = 2_000;
 const LAST_LINES = 200;
@@ -47,7 +49,10 @@ export class Shell {
     this.#services = services;
   }
 
-  /** @returns the end of its standard output, and whether that is all @throws Exit */
+  /**
+   * @returns the end of the command's standard output, and whether that is all of it
+   * @throws Exit if the command fails
+   */
   async run(line: string, role: string): Promise<{ text: string; isWhole: boolean }> {
     const plain = this.#services?.prepare(line, role) ?? { run: line, env: baseEnvironment() };
     const { run, env } = this.#sources.extend(plain) ?? plain;
@@ -62,7 +67,7 @@ export class Shell {
     return out();
   }
 
-  /** Runs a command without which there is no run. @throws UserError */
+  /** Runs a command that must succeed, such as that of `--setup`. @throws UserError */
   async runStep(line: string, option: string): Promise<void> {
     await this.run(line, option).catch((error) => {
       throw error instanceof Exit ? new UserError(`${option} ended with ${error.message}`) : error;

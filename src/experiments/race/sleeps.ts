@@ -1,9 +1,12 @@
-/** Knows the timers that the operations of this thread have set, since one that sleeps is not blocked. */
+/**
+ * Tracks the timers that raced operations set in this thread, to tell an operation that sleeps from one that is
+ * blocked. A task is the number that identifies an operation in one run.
+ */
 
 import { type AsyncHook, type AsyncLocalStorage, createHook } from 'node:async_hooks';
 import { performance } from 'node:perf_hooks';
 
-/** Node.js has no public way to read these. */
+/** Internal fields of a timer, which Node.js has no public way to read. */
 interface Timer extends NodeJS.Timeout {
   readonly _idleTimeout: number;
   readonly _repeat: number | null;
@@ -25,7 +28,10 @@ export class Sleeps implements Disposable {
     }).enable();
   }
 
-  /** When the last of an operation's timers is due, of those that are within some time. 0 if it has none. */
+  /**
+   * When the last of a task's timers that are due within `withinMs` fires, or 0 if there is none. Intervals and
+   * unreferenced timers do not count.
+   */
   wakingMs(task: number | undefined, withinMs: number): number {
     const limitMs = performance.now() + withinMs;
     let lastMs = 0;

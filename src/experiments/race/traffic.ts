@@ -1,4 +1,9 @@
-/** Follows the steps of one run, and holds those of an operation that is stopped. */
+/**
+ * Records the steps of one run of a race, and holds those of an operation that has reached its stop. A step is a
+ * request or call that touches data, and a stop is the place at which a schedule pauses an operation. The journal
+ * reports each event when it arrives, when it is next to be delivered (its turn, at which a gate can hold it), and
+ * when it departs. An event that `isUnsafe`, such as a synchronous call in this thread, cannot be held.
+ */
 
 import { performance } from 'node:perf_hooks';
 import { setTimeout } from 'node:timers';
@@ -9,13 +14,14 @@ import { News } from '../events/news.ts';
 import type { Entry, Profile, Step } from './pair-run.ts';
 import { AMID, type Stop } from './schedule.ts';
 
+/** The name of an operation, or undefined for the background: the work that belongs to neither operation. */
 type Who = string | undefined;
 
 export interface ArmedStop {
   readonly isReached: boolean;
-  /** Whom it stops now. */
+  /** The operation that is stopped now. On a shared connection this can change; see `#pushThrough`. */
   readonly who: Who;
-  /** Delays each later reply on the connection of a reply that it holds. */
+  /** Delays all later replies on each connection on which a reply is being held. */
   slowDown(ms: number): void;
   release(): void;
 }
@@ -25,7 +31,7 @@ interface Hold {
   after: number;
   isReached: boolean;
   onReached(): void;
-  /** What lets each held event go on. */
+  /** The held events, each with the function that releases it. */
   readonly events: Map<Event, () => void>;
 }
 
@@ -45,7 +51,10 @@ export class Traffic implements Watcher {
   readonly #holds = new Set<Hold>();
   /** The requests that were delivered and have no reply, each with its time. */
   readonly #unanswered = new Map<Event, number>();
-  /** For each operation and direction of a connection, its last event while it ran. The other's earlier ones cannot be held. */
+  /**
+   * For each operation and direction of a connection, the number of its last event while it was not stopped. Earlier
+   * events of the other operation must not be held, since they would block that event.
+   */
   readonly #pushed = new Map<Who, Map<string, number>>();
   readonly #slow = new Map<string, number>();
   #burst = 0;
@@ -58,7 +67,7 @@ export class Traffic implements Watcher {
     return this.#activityOf(who);
   }
 
-  /** Notes a sign of life. */
+  /** Notes that an operation is active now, and updates its longest silence. */
   touch(who: Who): void {
     const [activity, timeMs] = [this.#activityOf(who), performance.now()];
     if (activity.lastMs > 0) activity.silenceMs = Math.max(activity.silenceMs, timeMs - activity.lastMs);
@@ -70,7 +79,10 @@ export class Traffic implements Watcher {
     return this.#unanswered.entries().map(([event, sentMs]) => ({ who: this.#whoOf(event), event, sentMs }));
   }
 
-  /** From the stop on, all requests of its operation wait. Of the background, only that one does. */
+  /**
+   * Arms a stop. Once it is reached, all requests of its operation wait. In the background, only the step at the stop
+   * waits.
+   */
   stopAt(stop: Stop, onReached: () => void): ArmedStop {
     const hold: Hold = { ...stop, isReached: false, onReached, events: new Map() };
     this.#holds.add(hold);
@@ -97,7 +109,7 @@ export class Traffic implements Watcher {
     const { request, kind, isFromServer, meaning } = event;
     const who = this.#whoOf(request ?? event);
     const isNews = this.#news.getOrInsertComputed(who, () => new News()).add(event);
-    // The background may poll for ever.
+    // The background may poll forever, so only its events that differ from earlier ones count as activity.
     if (who !== undefined || isNews) this.touch(who);
     const [activity, asked] = [this.#activityOf(who), request && this.#byEvent.get(request)];
     if (request) this.#unanswered.delete(request);
@@ -149,8 +161,9 @@ export class Traffic implements Watcher {
   }
 
   /**
-   * Bytes keep their order. So on a shared connection, the running operation takes what is held along with its own. If that
-   * was a reply, its own is held instead: the two then take turns, however long each pauses between its steps.
+   * Bytes keep their order, so a message of the running operation releases the held messages ahead of it on the same
+   * connection. If the message is a reply, the stop moves to that reply instead. The two operations then alternate,
+   * however long each pauses between its steps.
    */
   #pushThrough(event: Event, who: string): void {
     const [way, step] = [wayOf(event), event.request && this.#byEvent.get(event.request)];

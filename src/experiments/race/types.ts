@@ -1,6 +1,10 @@
-/** The types of `race`. They import nothing, which keeps the library's .d.ts files few. */
+/**
+ * The public types of `race`, which runs two operations against each other in many orders. Each outcome is compared
+ * with those of the serial orders, in which one operation runs after the other. This file imports nothing, which
+ * keeps the library's .d.ts files few.
+ */
 
-/** How an operation ended. It has one of the two. */
+/** How an operation ended: either `value` or `error` is set. */
 export interface RaceResult<Value = unknown> {
   value?: Value;
   error?: unknown;
@@ -22,17 +26,19 @@ export interface RaceOptions<
   Operations extends RaceOperations<State> = RaceOperations<State>,
   Observed = unknown,
 > {
-  /** Runs before each run, and puts the state back. Its result is passed to the others. */
+  /** Runs before each run, and resets the state. Its result is passed to the operations, `observe` and `teardown`. */
   setup?: (() => State | PromiseLike<State>) | undefined;
   /** Two functions, by the names that the report gives them. */
   operations: Operations & RaceOperations<State>;
-  /** The state afterward, as plain data. */
+  /** Returns the state after both operations, as plain data. */
   observe?: ((state: State) => Observed | PromiseLike<Observed>) | undefined;
   /** Runs after each run. */
   teardown?: ((state: State) => unknown) | undefined;
   /** Throws, or returns false, if an outcome is wrong. It replaces the comparison with the serial orders. */
   check?: ((outcome: RaceOutcome<Operations, Observed>) => unknown) | undefined;
-  /** Says that a rejection is a deliberate refusal. It passes only if it left no trace. */
+  /**
+   * Says whether an error is a deliberate refusal. A refused operation passes only if it did not change the outcome.
+   */
   allow?: ((error: Error & { code?: unknown }) => unknown) | undefined;
   /** Paths into the outcome that may differ, such as `observed.*.id`. */
   ignore?: readonly string[] | undefined;
@@ -40,7 +46,7 @@ export interface RaceOptions<
   switches?: 1 | 2 | undefined;
   /** Runs only this order, as a report printed it. */
   schedule?: string | undefined;
-  /** Default: 60,000. */
+  /** The time for the search. Default: 60,000. */
   budgetMs?: number | undefined;
   /** Cancels the call, which then rejects with the signal's reason. */
   signal?: AbortSignal | undefined;
@@ -49,26 +55,26 @@ export interface RaceOptions<
 export interface RaceFinding {
   /** As plain data, with errors as their names and messages. */
   outcome: RaceOutcome;
-  /** That of each serial order, by its schedule. */
+  /** The outcome of each serial order, by its schedule. */
   serial: Record<string, RaceOutcome>;
   schedule: string;
-  /** In how many of the further runs of its schedule it came again. */
+  /** In how many of the `repeats` further runs of the schedule the failure came again. */
   repeated: number;
   repeats: number;
-  /** The steps that bring it about, a line each. */
+  /** The steps that lead to the failure, a line each. */
   sequence: string[];
 }
 
 export interface RaceReport {
   verdict: 'passed' | 'found' | 'incomplete';
-  /** All of it, for a reader. */
+  /** The whole report as text. */
   text: string;
   /** The orders that were run, and those that were planned. */
   tried: number;
   total: number;
   /** The paths that vary between equal serial runs. */
   masked: string[];
-  /** The one that repeats best comes first. */
+  /** The finding that repeats most reliably comes first. */
   findings: RaceFinding[];
 }
 

@@ -1,3 +1,9 @@
+/**
+ * Writes the folder of one recording: the logs and OTLP exports of a run, and a manifest that says what ran, how it
+ * ended and whether the files are complete. Secrets that become known during the run are masked in the files
+ * afterward.
+ */
+
 import {
   closeSync,
   existsSync,
@@ -22,7 +28,7 @@ interface SavedFile {
   /** Undefined once the recording is finished. */
   fd: number | undefined;
   bytes: number;
-  /** The version of the known secrets with which all of it was masked. */
+  /** The version of the known secrets with which the whole file was last masked. */
   maskedAt?: number | undefined;
 }
 
@@ -38,7 +44,10 @@ export type ProcessOutcomes = Omit<
  */
 export class RecordingFolder {
   hasFailedWrite = false;
-  /** Whether an export was refused. A retry cannot be told from a new export, so it does not undo this. */
+  /**
+   * Whether an OTLP export was refused. A retry cannot be told from a new export, so a retry does not clear this
+   * flag.
+   */
   hasLostExports = false;
   readonly startMs: number = Date.now();
   #path: string;
@@ -61,7 +70,7 @@ export class RecordingFolder {
     return resolve(this.#path);
   }
 
-  /** Empties a file that it has written. */
+  /** Empties a file of this recording. */
   clear(name: string): void {
     const file = this.#files.get(name);
     if (file === undefined) return;
@@ -97,7 +106,7 @@ export class RecordingFolder {
       this.#writeManifest({ ...this.#manifest, ended_at: new Date().toISOString(), ...outcome, complete });
   }
 
-  /** Masks the secrets that are known by now in all that it has saved. */
+  /** Masks the secrets that are known by now in all saved files. */
   maskKnownSecrets(): void {
     const { version } = this.#secrets;
     this.#closeFiles();

@@ -1,4 +1,7 @@
-/** The folder given as `--out`: one recording, or one for each run of a repeated command. */
+/**
+ * Manages the folder given as `--out`, and routes log lines to the right recording in it. A recording is the logs and
+ * telemetry of one run. The folder is one recording, or has one for each run of a repeated command.
+ */
 
 import { mkdirSync, readdirSync, rmdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,7 +12,9 @@ import { GIT_IGNORE, RECORDING_MANIFEST, RUN_FILES, SEARCH_FILE } from '#formats
 import { orUndefined } from '../machine/or-undefined.ts';
 import { RecordingFolder } from './folder.ts';
 
-/** The subfolders of a repeated command. `services` has what they log before the first run and after the last. */
+/**
+ * The subfolders of a repeated command. `services` has what the services log before the first run and after the last.
+ */
 export const SUBFOLDERS = {
   failed: 'failed',
   passed: 'passed',
@@ -27,9 +32,9 @@ export interface Sink {
 }
 
 export class Folders implements Sink {
-  /** The lines of output and of followed files. */
+  /** The number of lines saved from output and from followed files. */
   lines = 0;
-  /** The one recording, or with repeats that of the time outside the runs. */
+  /** The only recording or, for a repeated command, the recording of the time outside the runs. */
   readonly base: RecordingFolder;
   readonly #runs: RecordingFolder[] = [];
   readonly #trunk: Folders;
@@ -43,7 +48,7 @@ export class Folders implements Sink {
 
   /**
    * Creates the folder if it is missing. @throws UserError if it cannot be used or is not empty
-   * @param trunk if given, these are the folders of one of its runs, which has others beside it
+   * @param trunk for one of several runs in parallel, the `Folders` of the whole experiment
    */
   constructor(path: string, isRepeated: boolean, onProblem: (problem: string) => void, trunk?: Folders) {
     this.#path = path;
@@ -70,13 +75,13 @@ export class Folders implements Sink {
           `${SEARCH_FILE}*`,
         ]
       : [RECORDING_MANIFEST, '*.log', '*.jsonl', RUN_FILES];
-    // A folder that the user made may later get other files.
+    // In a folder that the user made, git ignores only the recording's files, since other files may be added later.
     this.#ignored = createEmpty(path) ? ['*'] : [GIT_IGNORE, ...own].map((name) => `/${name}`);
     this.base = new RecordingFolder(isRepeated ? join(path, SUBFOLDERS.services) : path, onProblem);
     this.#current = this.base;
   }
 
-  /** Gets what arrives now. */
+  /** The recording that gets what arrives now. */
   get current(): RecordingFolder {
     return this.#current;
   }
@@ -89,7 +94,7 @@ export class Folders implements Sink {
     return this.#runs.length > 0;
   }
 
-  /** Hides all from git, and writes the first manifest of the current folder. */
+  /** Writes a `.gitignore` for the recordings, and the first manifest of the current folder. */
   begin(command: readonly string[]): void {
     const trunk = this.#trunk;
     if (!trunk.#isHidden) {
@@ -114,7 +119,7 @@ export class Folders implements Sink {
     return this.current;
   }
 
-  /** Removes what runs side by side have left of their common folder, if they all were finished. */
+  /** Removes the folder `unfinished`, which parallel runs share, if it is empty. */
   tidy(): void {
     orUndefined(() => rmdirSync(join(this.#path, SUBFOLDERS.unfinished)));
   }

@@ -1,4 +1,7 @@
-/** Saves what is appended to a log file, as `tail -F` shows it. */
+/**
+ * Saves what is appended to a log file, as `tail -F` shows it. It also follows rotation, in which the log is either
+ * renamed and created anew, or copied and then truncated.
+ */
 
 import { closeSync, fstatSync, openSync, readdirSync, readSync, type Stats, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -10,7 +13,7 @@ import type { Sink } from './folders.ts';
 
 /** A longer line is saved in parts. */
 const CHUNK_BYTES = MIB;
-/** A file is taken for the same as before if it has this many of the same bytes before the position. */
+/** To detect truncation, this many bytes before the read position are remembered and compared at each poll. */
 const TAIL_BYTES = 256;
 const COMPRESSED = /\.(?:gz|zst|zstd|bz2|xz|zip)$/i;
 const LINE_FEED = 10;
@@ -34,7 +37,7 @@ export class FollowedFile {
   /** The rotated files that were there before, or that were saved, with the time of their last change. */
   readonly #known: Map<string, number>;
   #current: Cursor | undefined;
-  /** A writer goes on in a file that was renamed until it is told to reopen its log. */
+  /** The file that was last renamed. A writer continues in it until told to reopen its log. */
   #previous: Cursor | undefined;
 
   /** Starts at the end of the file, or at its start if it appears later. @throws UserError if it cannot be read */
@@ -81,8 +84,9 @@ export class FollowedFile {
 
   /**
    * Saves the files that were rotated since the last poll, the oldest first.
-   * @param truncated of a file that may have been emptied. Its copy has the lines that were appended just before.
-   * @returns their number
+   * @param truncated the cursor of a log that may have been truncated. The log's copy has the lines that were
+   * appended just before.
+   * @returns the number of such files
    */
   #saveMissed(truncated: Cursor | undefined): number {
     const open = [this.#previous?.id, this.#current?.id];
@@ -162,7 +166,7 @@ export class FollowedFile {
   }
 }
 
-/** The number of a deleted file's inode is soon used again. */
+/** Identifies a file. The inode alone would not do, since the number of a deleted file's inode is soon used again. */
 function idOf({ ino, birthtimeMs }: Stats): string {
   return `${ino} ${birthtimeMs}`;
 }

@@ -44,7 +44,10 @@ export function hideInJson(text: string, secrets: KnownSecrets): string {
   return out + text.slice(from);
 }
 
-/** A file without a secret is only read. @returns its new size, if it had one */
+/**
+ * Rewrites a file with its secrets masked. A file without a secret is only read.
+ * @returns the new size, if the file was rewritten
+ */
 export function maskFile(path: string, secrets: KnownSecrets): number | undefined {
   // A log may be in any encoding, and its other bytes must stay as they are.
   const [encoding, isJson] = path.endsWith('.jsonl')

@@ -1,3 +1,8 @@
+/**
+ * Turns the raw output of a recorded command into log files: splits it into lines, removes terminal codes, adds
+ * times, and learns the secrets that it shows.
+ */
+
 import { StringDecoder } from 'node:string_decoder';
 import { stripVTControlCharacters } from 'node:util';
 import { MIB } from '#common/quantity';
@@ -35,7 +40,10 @@ export class OutputLog {
     this.#onLine = onLine;
   }
 
-  /** A receiver for one stream, whose lines are kept apart from those of the other until they are complete. */
+  /**
+   * A receiver for stdout or stderr. Each buffers its incomplete line, so that the two streams do not mix within a
+   * line.
+   */
   stream(): { write(chunk: Buffer): void; end(): void } {
     const decoder = new StringDecoder();
     let partial = '';

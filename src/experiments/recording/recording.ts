@@ -1,4 +1,8 @@
-/** All that an experiment saves: its folders, the log of its messages, the files that it follows, and its problems. */
+/**
+ * Owns all that an experiment saves: the folders of its runs, the wire log with a line for each message, and copies
+ * of the log files that it follows. It also tells the user of problems with saving. Runs that go in parallel each get
+ * a branch of the experiment's recording, which is their `trunk`.
+ */
 
 import { parse } from 'node:path';
 import { errorReason } from '#common/errors';
@@ -79,7 +83,7 @@ export class Recording {
     return missing.length > 0 ? { missing } : {};
   }
 
-  /** The name of a new log. It gets a number if it is taken, in any case: `app`, `app-2`. */
+  /** Reserves the name of a new log. A name that is taken, ignoring case, gets a number: `app`, `app-2`. */
   claim(wanted: string): string {
     let name = wanted;
     for (let number = 2; this.#taken.has(name.toLowerCase()); number++) name = `${wanted}-${number}`;
@@ -104,7 +108,7 @@ export class Recording {
       }
   }
 
-  /** Forgets what the services and their taps have logged in the current folder, since that start does not count. */
+  /** Empties the logs of the services and their proxies in the current folder, after a start that does not count. */
   discardLogs(): void {
     for (const name of this.#reserved) this.folders.current.clear(`${name}.log`);
   }
@@ -131,7 +135,7 @@ export class Recording {
     this.say(problem);
   }
 
-  /** @param outcome of the one run, or with repeats of the time outside the runs */
+  /** @param outcome how the processes ended, for the only run or, with repeats, for the time outside the runs */
   finish(outcome: ProcessOutcomes): void {
     for (const file of this.#followed) file.close();
     this.folders.base.finish({ ...outcome, ...this.outcome });

@@ -1,4 +1,8 @@
-/** The secrets that are known before a program does anything: those in its variables and its command. */
+/**
+ * Learns the secrets that are known before a program runs, from its variables, `.env` files and command, so that
+ * recordings can mask them. To spare a word is to exempt it from masking: a password `postgres` must not hide every
+ * mention of the user `postgres`.
+ */
 
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';

@@ -1,4 +1,7 @@
-/** Writes a line for each message. */
+/**
+ * Writes `wire.log`, which has a masked line for each message or operation that an experiment observed. A message's
+ * fate says whether an injected fault held it or cut its connection.
+ */
 
 import { quoteLine } from '#common/safety/quote-line';
 import { nowMs, stamp } from '../clock.ts';
@@ -8,10 +11,15 @@ import { runSecrets } from '../events/run-secrets.ts';
 
 export const WIRE_LOG = 'wire';
 const MAX_WORDS_CHARS = 1_000;
-/** A secret's context is close to it, so words far beyond the limit need not be masked. */
+/**
+ * How much of a text is searched for secrets. The context that reveals a secret is close to it, so text far beyond
+ * the shown part can be skipped.
+ */
 const MASKED_CHARS = 4 * MAX_WORDS_CHARS;
 const MAX_OPERATION_CHARS = 200;
-/** Lines are worded and written after their messages have gone on: this much later, or once there are this many. */
+/**
+ * Lines are written after their messages have been delivered: `ms` later, or once that many `messages` are waiting.
+ */
 const BATCH = { ms: 10, messages: 256 };
 
 type Departure = readonly [event: Event, leftMs: number, fate: Fate | undefined];
@@ -23,7 +31,7 @@ export class WireLog {
   #batch: Departure[] = [];
   #timer: NodeJS.Timeout | undefined;
 
-  /** @param trunk counts its messages too */
+  /** @param trunk for one of several parallel runs, the experiment's log, which counts the messages of all */
   constructor(append: (lines: string) => void, trunk?: WireLog) {
     this.#counter = trunk ?? this;
     this.#append = append;
@@ -48,8 +56,8 @@ function quote(text: string, maxChars: number): string {
 }
 
 /**
- * `TIME db -> worker #3: OK (answered in 0.41 ms: SET) (held 250 ms)`. A duration is the one that the asker saw. It
- * follows `after` if the request waited by design.
+ * Formats a line such as `TIME db -> worker #3: OK (answered in 0.41 ms: SET) (held 250 ms)`. The duration is what
+ * the client saw. It follows `after` instead of `in` if the request blocks by design.
  */
 function lineOf([event, leftMs, fate]: Departure): string {
   const { words, outcome, request, timeMs, site } = event;

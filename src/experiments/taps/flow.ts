@@ -1,4 +1,8 @@
-/** Forwards one direction of a connection. Bytes may be delayed, but are never changed or reordered. */
+/**
+ * Forwards one direction of a connection through a tap, which is a proxy in front of a service. The bytes are split
+ * into protocol messages, and each is reported to the journal, the run's list of events. An injected fault can then
+ * hold the message or cut the connection. Bytes may be delayed, but are never changed or reordered.
+ */
 
 import type { Socket } from 'node:net';
 import type { Event } from '../events/event.ts';
@@ -6,7 +10,7 @@ import type { Gate, Journal } from '../events/journal.ts';
 import type { Connection } from '../protocols/connection.ts';
 import { MAX_MESSAGE_BYTES, type Message, type Side } from '../protocols/dissector.ts';
 
-/** The sender is not read while more than this waits. */
+/** Reading from the sender pauses while more bytes than this are queued. */
 const MAX_QUEUED_BYTES = 256 * 1024;
 /** While faults are armed, the start of a message waits this long for its rest, so that a fault can hold all of it. */
 const LINGER_MS = 20;
@@ -18,7 +22,7 @@ export interface Link {
   readonly sockets: Readonly<Record<Side, Socket>>;
   readonly journal: Journal;
   readonly isBetweenReplicas: boolean;
-  /** Set if a partition has closed it. */
+  /** Set if a partition has closed the connection. */
   isReset?: boolean;
   /** What a partition does to bytes that go this way, if anything. */
   blockOf(from: string, to: string): 'hold' | 'reset' | undefined;
@@ -38,9 +42,9 @@ export class Flow implements Gate {
   #queue: Item[] = [];
   #queuedBytes = 0;
   #holds = 0;
-  /** How often the queue has had to wait. A message was held if this has grown since it came. */
+  /** How often the queue has had to wait. A message was held if this count has grown since the message arrived. */
   #stalls = 0;
-  /** The start of a message, and the timer that gives up waiting for its rest. */
+  /** The bytes of an incomplete message, and the timer that gives up waiting for the rest. */
   #start: Buffer[] = [];
   #startBytes = 0;
   #timer: NodeJS.Timeout | undefined;
@@ -93,7 +97,7 @@ export class Flow implements Gate {
     this.cut();
   }
 
-  /** Delivers what nothing holds back. */
+  /** Delivers queued items until one has to wait. */
   pump(): void {
     const [queue, target] = [this.#queue, this.#target];
     let done = 0;

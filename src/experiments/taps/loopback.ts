@@ -1,11 +1,14 @@
-/** Ports on this machine. */
+/**
+ * Probes and reserves TCP ports on the loopback addresses, for the services of an experiment and the proxies in front
+ * of them.
+ */
 
 import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import { errorCode } from '#common/errors';
 
-/** `localhost` may stand for either. */
+/** `localhost` may resolve to either address. */
 export const LOOPBACK = ['127.0.0.1', '::1'] as const;
 const CONNECT_MS = 1_000;
 
@@ -25,7 +28,10 @@ export interface ReservedPort extends Disposable {
   readonly port: number;
 }
 
-/** Systems give outgoing connections ports from 32,768 on, so one of those may be gone before a server has bound it. */
+/**
+ * The ports to reserve from. Operating systems give outgoing connections ports from 32,768 on, so such a port could
+ * be taken before a server has bound it.
+ */
 const RESERVABLE = { first: 12_000, count: 20_000 };
 const reserved = new Set<number>();
 
@@ -45,7 +51,7 @@ export async function reservePort(): Promise<ReservedPort> {
   }
 }
 
-/** @param wanted 0 for any */
+/** Finds a free port by listening on it briefly. @param wanted the port to test, or 0 for any */
 export async function freePort(wanted = 0): Promise<number> {
   const server = createServer().listen(wanted, LOOPBACK[0]);
   await once(server, 'listening');

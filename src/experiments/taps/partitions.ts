@@ -1,17 +1,20 @@
-/** Which processes cannot reach which. */
+/**
+ * Decides which traffic a simulated network partition blocks. A partition separates the processes named `inside` from
+ * those `outside`.
+ */
 
-/** A sender that was not found is named by its address. */
+/** A sender whose process could not be identified is named by its address, which has a colon. */
 const isUnknown = (name: string): boolean => name.includes(':');
 
 export interface Partition {
   readonly inside: readonly string[];
   /** Undefined for all processes, the command too. */
   readonly outside: readonly string[] | undefined;
-  /** Whether a sender that was not found counts as outside. */
+  /** Whether a sender whose process could not be identified counts as outside. */
   readonly hasUnknown?: boolean;
-  /** `out` if only what leaves the inside is stopped. */
+  /** `out` blocks only what leaves the inside, and `in` only what enters it. Undefined blocks both. */
   readonly direction?: 'in' | 'out' | undefined;
-  /** Whether it closes connections, instead of holding their bytes. */
+  /** Whether the partition closes connections, instead of holding their bytes. */
   readonly reset?: boolean | undefined;
 }
 

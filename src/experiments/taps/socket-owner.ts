@@ -1,4 +1,7 @@
-/** Finds the process at the other end of a connection on this machine. */
+/**
+ * Finds the process that owns a local TCP connection, so that a proxy can name its client. Linux is asked through
+ * `/proc`, Windows through `netstat`, and other systems through `lsof`.
+ */
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { LRUCache } from 'lru-cache';
@@ -26,10 +29,12 @@ export interface Ports {
   readonly remote: number;
 }
 
-/** On macOS, its folder is not in every `PATH`. */
+/** On macOS, the folder of `lsof` is not in every `PATH`. */
 const LSOF = process.platform === 'darwin' ? '/usr/sbin/lsof' : 'lsof';
 const RECENT_OWNERS = 16;
-/** The kernel lists sockets in pieces, and skips some if others close meanwhile. */
+/**
+ * How often to read the list of sockets. The kernel lists them in pieces, and skips some if others close meanwhile.
+ */
 const READINGS = 3;
 const KNOWN_MS = 1_000;
 /** How long a process id is taken to mean the same process. */
@@ -44,7 +49,7 @@ export function findOwner(
   return find(ports).catch(() => undefined);
 }
 
-/** Those that opened the last connections are likely to open the next. */
+/** The processes that opened the last connections are searched first, since they are likely to open the next. */
 let recentPids: string[] = [];
 /** Reading `/proc` takes milliseconds, so connections that come in a burst share what was read for the first. */
 const known = { pids: new Map<string, string>(), untilMs: 0 };
@@ -70,7 +75,7 @@ async function fromProc({ local, remote }: Ports): Promise<Owner | undefined> {
   const stat = statOf(pid);
   if (stat === undefined) return undefined;
   const command = readFileSync(`/proc/${pid}/cmdline`, 'utf8').split('\0').filter(Boolean);
-  // A process that sets its title has it in one piece.
+  // A process that sets its title has its whole command line in one string.
   return {
     pid: Number(pid),
     leaders: [stat.group],
@@ -83,7 +88,10 @@ async function inodeOf(table: 'tcp' | 'tcp6', local: number, remote: number): Pr
   return rows.findLast(({ localPort, remotePort }) => localPort === local && remotePort === remote)?.inode;
 }
 
-/** By the port that they lead to. Each process has a line with `p` and its id, one with `g` and its group, and one with `n` for each connection. */
+/**
+ * The output of `lsof` for the connections to a port. Each process has a line with `p` and its id, a line with `g`
+ * and its group, and a line with `n` for each connection.
+ */
 const connectionsTo = memoize((port: number) =>
   sharedReading(() => outputOf(LSOF, ['-nPw', `-iTCP:${port}`, '-Fpgn'])),
 );
@@ -138,7 +146,10 @@ async function fromNetstat(ports: Ports): Promise<Owner | undefined> {
   };
 }
 
-/** A process and its ancestors. One that is younger than its child has only got the id of a parent that ended. */
+/**
+ * A process and its ancestors. A supposed parent that is younger than its child has only reused the id of the real
+ * parent.
+ */
 export function lineageOf(pid: number, processes: ReadonlyMap<number, WindowsProcess>): number[] {
   const lineage = [pid];
   for (const id of lineage) {

@@ -1,4 +1,7 @@
-/** A proxy on loopback in front of one service. */
+/**
+ * A tap is a TCP proxy on loopback in front of one service, through which an experiment sees and disturbs the
+ * service's traffic. This file accepts connections and names their clients. `Wire` then forwards the bytes.
+ */
 
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
@@ -8,9 +11,12 @@ import { UserError } from '#common/user-error';
 import { LOOPBACK } from './loopback.ts';
 import type { Wire } from './wire.ts';
 
-/** How a machine without IPv6 refuses its address. */
+/** The errors with which a machine without IPv6 refuses to listen on `::1`. */
 const NO_SUCH_ADDRESS = ['EADDRNOTAVAIL', 'EAFNOSUPPORT'];
-/** Connections wait in the kernel until they are accepted, so only a pause shows that there are no more. */
+/**
+ * Connections wait in the kernel until they are accepted, so only a pause of `quietMs` shows that there are no more.
+ * Draining takes at most `maxMs`, or `maxWaitingMs` while an accepted connection is not forwarded yet.
+ */
 const DRAIN = { quietMs: 20, maxMs: 2_000, maxWaitingMs: 30_000 };
 const BACKLOG = 4_096;
 const SOCKET_OPTIONS = { allowHalfOpen: true, noDelay: true };
@@ -20,14 +26,14 @@ export type Client = Pick<Socket, 'remoteAddress' | 'remotePort' | 'localPort'>;
 export type NameClient = (client: Client) => Promise<string>;
 
 export class Tap {
-  /** 0 until a free one was chosen. */
+  /** The tap's own port. If it is 0, `open` chooses a free port. */
   port: number;
   readonly #service: string;
   readonly #wire: Wire;
   readonly #nameClient: NameClient;
   readonly #sockets = new Set<Socket>();
   #servers: Server[] = [];
-  /** The connections that are not forwarded yet, and when the last one was. */
+  /** The number of connections that are not forwarded yet, and when forwarding last began. */
   #waiting = 0;
   #joinedMs = 0;
 
@@ -67,7 +73,7 @@ export class Tap {
     this.#servers = [];
   }
 
-  /** Waits for the connections that clients have opened, even if those have gone. */
+  /** Waits until the connections that clients have opened are forwarded, even if those clients have exited. */
   async drain(): Promise<void> {
     const startMs = performance.now();
     // A service may never stop connecting. But a connection that waits on a busy machine would lose its messages.

@@ -1,4 +1,8 @@
-/** All tapped connections of a system. */
+/**
+ * Holds all connections that pass through the taps, which are the proxies in front of a system's services. It reports
+ * their messages as events, and applies network partitions to them. A `Link` is one connection, and a `Flow` one of
+ * its directions.
+ */
 
 import type { Journal } from '../events/journal.ts';
 import { KINDS } from '../events/kinds.ts';
@@ -13,11 +17,11 @@ export class Wire implements Source {
   readonly kinds = [KINDS.message];
   /** The local ports of the connections that this process has made to the services. */
   readonly localPorts = new Set<number>();
-  /** The ports of the taps, by those to which they lead. */
+  /** The port of each tap, by the port of its service. */
   readonly tapPorts = new Map<number, number>();
   readonly #flows = new Map<Link, Flow[]>();
   readonly #partitions = new Set<Partition>();
-  /** For each process, those with which it has had a connection. */
+  /** For each process, the processes with which it has had a connection. */
   readonly #partners = new Map<string, Set<string>>();
   readonly #replicas: ReadonlySet<string>;
   #network: Network | undefined;
@@ -34,7 +38,10 @@ export class Wire implements Source {
     return this.localPorts.has(localPort);
   }
 
-  /** A tap could have had any of them. One that leads where a tap does has gone around it. */
+  /**
+   * Reports the connections that no source has seen. A connection straight to a tapped service's port has bypassed
+   * the tap, whose port is added.
+   */
   unseen({ connections }: Observed): Unseen[] {
     return connections.map((connection) => {
       const tap = this.tapPorts.get(connection.port);
@@ -77,7 +84,7 @@ export class Wire implements Source {
     this.#resetIfCutOff(link);
   }
 
-  /** In a cluster, the processes with which one has had a connection. */
+  /** The processes with which a process has had a connection. Empty unless the system has replicas. */
   partnersOf(name: string): string[] {
     return [...(this.#partners.get(name) ?? [])];
   }

@@ -1,4 +1,7 @@
-/** Runs an experiment for the time of one call, with its progress and its cancellation. */
+/**
+ * Runs an experiment for the duration of one tool call: reports its progress, and signals its processes if the call
+ * is canceled.
+ */
 
 import { addAbortListener } from 'node:events';
 import type { RunContext } from '#common/run-context';
@@ -8,7 +11,11 @@ import type { Experiment } from '../experiment.ts';
 const CANCEL_GRACE_MS = 2_000;
 const PROGRESS_MS = 1_000;
 
-/** Progress counts seconds. @returns whether the experiment has ended @throws UserError if the system cannot run */
+/**
+ * Runs until the experiment ends or the call's time is over. Progress is reported in seconds.
+ * @returns whether the experiment has ended
+ * @throws UserError if the system cannot run
+ */
 export async function advanceInCall(experiment: Experiment, context: RunContext): Promise<boolean> {
   const { deadlineMs, signal, onProgress } = context;
   const { interruption } = experiment.workspace;

@@ -1,4 +1,8 @@
-/** The systems on which a server may experiment. Only its user names them, and they are read once. */
+/**
+ * Reads the systems on which the MCP server may run experiments. A system is a file that describes services and a
+ * command to run. Only the user names these files, as in `DSDEBUG_SYSTEMS`, and they are read once, so that a model
+ * cannot choose what runs.
+ */
 
 import { delimiter, resolve } from 'node:path';
 import { UserError } from '#common/user-error';
@@ -8,7 +12,7 @@ import { SERVICE_NAME, type SystemSpec } from '../system/spec.ts';
 
 export type NamedSystem = { readonly name: string; readonly file: string } & (
   | { readonly system: SystemSpec }
-  /** Why it cannot be used. */
+  /** Why the system cannot be used. */
   | { readonly problem: string }
 );
 

@@ -1,4 +1,8 @@
-/** Prepares the experiment that a call of `run_experiment` asks for, and words the answer that a model gets. */
+/**
+ * Prepares the experiment that a call of `run_experiment` asks for, and builds the answer that a model gets. An
+ * experiment either repeats the command of a system (the user's services and test), or searches for injected faults
+ * that make the command fail.
+ */
 
 import { relative, resolve } from 'node:path';
 import type { NextStep } from '#common/answer-fields';
@@ -21,7 +25,7 @@ const MAX_BYTES = 16_000;
 const MAX_WARNINGS = 8;
 
 export interface Prepared {
-  /** Relative to the root. */
+  /** The folder of the recordings, relative to the server's base folder. */
   readonly folder: string;
   readonly experiment: Experiment;
   /** @returns whether the experiment has ended @throws UserError if the system cannot run */
@@ -34,7 +38,8 @@ interface Work extends Pick<Prepared, 'experiment' | 'advance'> {
 }
 
 /**
- * Creates the folder, but starts no process yet. @throws UserError if that or the actions cannot be used
+ * Creates the folder, but starts no process yet.
+ * @throws UserError if the folder or the actions cannot be used
  * @param earlier the search in that folder, if it is resumed
  */
 export function prepare(
@@ -65,7 +70,7 @@ export function prepare(
       options: ['--system', file, '--port', '0', ...given],
       operands: [],
       origin: originOf(name, file, args, root),
-      // The system file has the working folder, and its path is absolute.
+      // The printed commands need no `cd`: the system file sets the working folder, and its path is absolute.
       isInCwd: true,
       folder: path,
       earlier,
@@ -90,7 +95,7 @@ export function prepare(
   };
 }
 
-/** With the options that say the same, so that the command line can resume the search too. */
+/** Records the call's arguments, and the equivalent options, so that the command line can resume the search too. */
 function originOf(system: string, file: string, args: ExperimentArguments, cwd: string): Origin {
   const { faults, actions, fails_with, seed, max_time_s } = args;
   const options = {
@@ -124,7 +129,7 @@ function ofSearch(
     folder: relative(root, entry.folder),
   });
   const failures = answer.failures.map(underRoot);
-  // The faults of one test of a suite are for that test alone, which only its command runs.
+  // Faults found for one test of a suite apply only to that test, which this tool cannot run alone.
   const steps: NextStep[] = failures
     .slice(0, 1)
     .filter(({ test }) => test === undefined)

@@ -1,4 +1,7 @@
-/** Turns the folder of an unfinished search into the arguments with which `run_experiment` goes on. */
+/**
+ * Reads the folder of an unfinished search for faults, and returns the arguments with which `run_experiment`
+ * continues that search.
+ */
 
 import { realpathSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -11,8 +14,9 @@ import { orUndefined } from '../machine/or-undefined.ts';
 import { DEFAULT_MAX_MS } from '../provoke.ts';
 
 /**
- * Only the name of a system is taken from the folder, and the arguments are checked like those of any call.
- * @throws UserError if it cannot be resumed
+ * A stored command is never run: the folder only names a system, and its arguments are checked like those of any
+ * call.
+ * @throws UserError if the search cannot be resumed
  */
 export function readResumed(
   folder: string,
@@ -39,7 +43,7 @@ export function readResumed(
   );
   const missing = again.find((name) => given[name] === undefined);
   if (missing) throw refusal(`its "${missing}" had a secret, which was not stored. Pass that argument again`);
-  // The budget that has just run out may be too small for more than the plain runs.
+  // The earlier budget may cover only the runs without faults, so a resumed search gets at least the default.
   const seconds = Math.min(MAX_SECONDS, Math.max(call.max_time_s ?? 0, DEFAULT_MAX_MS / 1_000));
   const args = {
     ...call,

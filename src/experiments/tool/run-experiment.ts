@@ -1,4 +1,8 @@
-/** `run_experiment`: repeats or searches a system that the user named. A process runs one experiment at a time. */
+/**
+ * The tool `run_experiment`: repeats the command of a system, or searches for injected faults that make it fail. A
+ * system is a file that describes services and a command, and only those that the user named can run. A process runs
+ * one experiment at a time. An experiment that outlasts a call is suspended, and a later call can resume it.
+ */
 
 import { join } from 'node:path';
 import { ACTION_NAMES, type Action } from '#common/fault';
@@ -19,7 +23,7 @@ import { readResumed } from './resume.ts';
 
 const SEARCH_ARGUMENTS = ['actions', 'fails_with', 'seed', 'max_time_s'] as const;
 
-/** The experiment that is running or can be resumed, and the signal of the call that is busy with it. */
+/** `current` is the suspended experiment, if any. `busy` is the call that is running an experiment now. */
 let current: Prepared | undefined;
 let busy: { signal: AbortSignal | undefined; answer: Promise<unknown> } | undefined;
 
@@ -30,7 +34,7 @@ export async function runExperiment(
   context: RunContext,
 ): Promise<ExperimentAnswer> {
   if (Object.keys(args).length === 0) return listSystems(systems);
-  // One that was canceled is about to end.
+  // A canceled call is about to end, so wait for it instead of refusing.
   while (busy?.signal?.aborted) await busy.answer.catch(() => {});
   if (busy)
     throw new UserError(
@@ -48,7 +52,7 @@ async function run(
   systems: readonly NamedSystem[],
   context: RunContext,
 ): Promise<ExperimentAnswer> {
-  // One that the end of a call has suspended goes on where it is. Any other search goes on from its folder.
+  // A suspended experiment continues in memory. Any other search is resumed from its folder.
   const prepared =
     current && current.folder === args.resume ? current : await replace(args, systems, context);
   current = undefined;

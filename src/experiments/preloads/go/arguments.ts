@@ -1,4 +1,7 @@
-/** Splits the arguments of `go test` as Go does. */
+/**
+ * Splits the arguments of `go test` into flags, packages and arguments for the test binary, as Go does, so that
+ * dsdebug can add its own flags.
+ */
 
 /** The flags of `go test` and `go build` that take no value, and those that take one. */
 const SWITCHES = new Set(
@@ -21,14 +24,14 @@ export interface Flag {
 }
 
 export interface TestArguments {
-  /** Those that Go knows, wherever they stood. */
+  /** The flags that Go knows, wherever they stood. */
   readonly flags: readonly Flag[];
   readonly packages: readonly string[];
   /** What only the test binary gets. */
   readonly rest: readonly string[];
 }
 
-/** @param args all after `go` @returns undefined if the command is not `test` */
+/** @param args the words after `go` @returns undefined if the command is not `test` */
 export function testArgumentsIn(args: readonly string[]): TestArguments | undefined {
   // `-C` may come before the command.
   const at = /^--?C$/.test(args[0] ?? '') ? 2 : Number(/^--?C=/.test(args[0] ?? ''));
@@ -61,7 +64,7 @@ function flagIn(word: string): { name: string; value: string | undefined } {
   return { name, value };
 }
 
-/** Those of the variable `GOFLAGS`, in which quotes may enclose a whole flag. */
+/** The flags in the variable `GOFLAGS`, in which quotes may enclose a whole flag. */
 export function flagsIn(variable: string): Flag[] {
   const words = variable.match(/'[^']*'|"[^"]*"|\S+/g) ?? [];
   return words.map((word) => {

@@ -1,10 +1,13 @@
-/** The time that the builds of a run take, and what the user is told of it. */
+/**
+ * Measures the time that a run spends building Go tests, and shows progress during a long build. Gates are calls,
+ * compiled into Go's standard library, that log an operation and can delay it.
+ */
 
 import { counted } from '#common/plural';
 import { nowMs } from '../../clock.ts';
 import type { LogRecord } from './protocol.ts';
 
-/** A build that Go's cache has is over before the first line. */
+/** When to show progress. A build from Go's cache ends within `firstMs`, and so shows none. */
 const TELL = { firstMs: 2_000, everyMs: 5_000 };
 
 export class BuildProgress {

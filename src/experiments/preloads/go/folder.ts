@@ -1,4 +1,7 @@
-/** The temporary folder through which the Go tests of an experiment are built, and what leads `go test` to it. */
+/**
+ * Creates the temporary folder with the scripts and settings that route `go test` through dsdebug, which builds the
+ * tests with gates. Gates are calls, compiled into Go's standard library, that log an operation and can delay it.
+ */
 
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -34,7 +37,8 @@ export class GoFolder implements Disposable {
   }
 
   /**
-   * A `go test` that passes no launcher still starts its binaries through `-exec`, which also keeps Go's cache from answering.
+   * The variables that add `-exec` to `go test`, so that even a command that bypasses dsdebug's `go` launcher starts
+   * its binaries through dsdebug. The flag also keeps Go from using cached results.
    * The flag goes into Go's file of settings where it can, since a Makefile may use `GOFLAGS` as its own variable.
    */
   variablesFor({ GOFLAGS = '' }: NodeJS.ProcessEnv): NodeJS.ProcessEnv {

@@ -1,4 +1,8 @@
-/** The source of the steps of goroutines: it gives the gates their plan, and follows their log. */
+/**
+ * Reports the steps of Go tests, such as channel and lock operations, as events of an experiment. Gates are calls,
+ * compiled into Go's standard library, that log an operation and can delay it. Before each run this file writes their
+ * plan, which says where to wait, and it then follows the log that they append to; see `protocol.ts`.
+ */
 
 import { closeSync, mkdirSync, openSync, readSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -17,7 +21,10 @@ import { planOf } from './plan.ts';
 import { execFlagOf, FILES, type LogRecord, parseRecord, VARIABLES } from './protocol.ts';
 import { type BinaryHost, TestBinary } from './test-binary.ts';
 
-/** A goroutine that waits for an answer waits for the next look. Most commands have no Go, and so are looked at seldom. */
+/**
+ * How often the log is polled. A goroutine that needs an answer waits for the next poll, so polling is fast once a
+ * test binary has started.
+ */
 const LOOK_MS = { idle: 10, active: 1 };
 const chunk = Buffer.allocUnsafe(1 << 18);
 
@@ -52,7 +59,10 @@ export class GoTests implements Source {
     this.#builds = new BuildProgress(host.say);
   }
 
-  /** An answer lists what could be delayed, so a command without Go has none of these. */
+  /**
+   * The kinds of events that could be delayed. Empty until Go has run, so that the answer for another command does
+   * not list them.
+   */
   get kinds(): Source['kinds'] {
     return this.#hasRun ? Object.values(GO_KINDS) : [];
   }
@@ -104,7 +114,10 @@ export class GoTests implements Source {
       );
   }
 
-  /** The binary that has run longest then prints where its goroutines are, and fails. */
+  /**
+   * Asks the test binary that has run longest to print where its goroutines are, and to fail. Returns whether there
+   * is such a binary.
+   */
   askWhereStuck(): boolean {
     const binary = this.#binaries.values().find(({ isRunning }) => isRunning);
     binary?.sign('hang');
@@ -116,7 +129,7 @@ export class GoTests implements Source {
   }
 
   watches(file: string): boolean {
-    // Those are the programs with which `go-test.sh` runs a build.
+    // `go-test.sh` uses `cksum`, `grep` and `xargs` to run a build.
     return file.endsWith('.test') || (this.#hasRun && ['cksum', 'grep', 'xargs'].includes(basename(file)));
   }
 
@@ -157,7 +170,7 @@ export class GoTests implements Source {
       size = readSync(this.#log, chunk, 0, chunk.length, this.#position);
       const end = chunk.subarray(0, size).lastIndexOf('\n') + 1;
       if (end === 0 && size < chunk.length) return;
-      // Only the variables of a runner can be longer than a chunk.
+      // A line longer than a chunk is skipped. Only a record with a runner's variables can be that long.
       this.#position += end || size;
       for (const line of chunk.toString('utf8', 0, end).split('\n').slice(0, -1))
         this.#hear(parseRecord(line));

@@ -1,10 +1,14 @@
-/** Where the gate is called from Go's standard library, and the steps that this gives. */
+/**
+ * Lists the functions of Go's standard library into which `overlay.ts` inserts a call of the gate. The gate is
+ * dsdebug's Go code (`gate/`), which logs an operation and can make its goroutine wait. Each such call, before or
+ * after an operation, is a step with a name such as `Mutex.Lock`. `STEPS` is filled as `HOOKS` is built.
+ */
 
 import { AFTER } from '../../events/kinds.ts';
 
 /** Code that is put at the start of a function, on the line of its head. */
 export interface Hook {
-  /** From `GOROOT/src`. */
+  /** The path below `GOROOT/src`. */
   readonly file: string;
   /** `chansend`, or `Mutex.Lock` for a method. */
   readonly name: string;
@@ -29,7 +33,7 @@ export const GOROUTINE_START = 'goroutine start';
 const READS = /RLock|RUnlock|Load$|Range$|Stat$|Lstat$|ReadDir$|File\.Read/;
 const steps = new Map<string, StepMeaning>([[GOROUTINE_START, { subject: 'object', access: 'write' }]]);
 
-/** By their names. */
+/** The meaning of each step, by its name. */
 export const STEPS: ReadonlyMap<string, StepMeaning> = steps;
 
 type When = 'before' | 'after' | 'both';
@@ -41,7 +45,10 @@ function gates(name: string, when: When, subject: Subject, call: (quoted: string
   return names.map((one) => `${one === name ? '' : 'defer '}${call(`"${one}"`)}`).join('; ');
 }
 
-/** @param depth the frames of the standard library between the gate and the user's line. Its own steps are deeper. */
+/**
+ * @param depth how many frames of the standard library may lie between the gate and the user's line. Deeper calls are
+ * the library's own, and no steps. Pipes get 24, since they are used through helpers such as `io.Copy`.
+ */
 function step(name: string, when: When, object = '$r', depth = 1): string {
   return gates(name, when, 'object', (quoted) => `runtime.DsdebugStep(${quoted}, ${depth}, ${object})`);
 }
@@ -89,7 +96,10 @@ const OF_MAP = Object.fromEntries(
     .split(' ')
     .map((name) => [`Map.${name}`, step(`Map.${name}`, 'before')]),
 );
-/** A `select` on `Done()` has the same channel. A context that its parent cancels takes no step of its own. */
+/**
+ * The object of a cancel is the channel of `Done()`, which a `select` on it has too. A context that its parent
+ * cancels takes no step of its own.
+ */
 const CANCEL = `if $1 { ${step('cancel', 'both', '$r.done.Load()', 2)} }`;
 const CLOCK = 'runtime.DsdebugClock()';
 

@@ -1,4 +1,8 @@
-/** Lays the gate over the user's own copy of Go's standard library. That copy is not changed, and no line moves. */
+/**
+ * Writes patched copies of files of the user's Go standard library, for `go build -overlay`. The copies call the
+ * gate, dsdebug's Go code that logs an operation and can delay it, at each function in `hooks.ts`. The installed
+ * files are not changed, and the copies keep their line numbers.
+ */
 
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -23,7 +27,8 @@ export function writeOverlay(goroot: string, gate: string, out: string): Overlay
       readFileSync(join(gate, name), 'utf8'),
     ]),
   );
-  // Go's cache keeps the path of an overlaid file. Every package depends on this one, and so is built anew for another path.
+  // Go's cache keeps the path of an overlaid file. Every package depends on `runtime`, so this constant forces a
+  // rebuild for another root.
   texts.set(
     'runtime/dsdebug_root.go',
     `package runtime\n\nconst DsdebugRoot = ${JSON.stringify(`${root}/`)}\n`,

@@ -1,6 +1,9 @@
 /**
- * What the core, `go-test.sh`, the program that builds, and the gate tell each other. Steps are too frequent to ask
- * about. So the gate gets a plan in its environment and appends to a log, and the core answers by creating files.
+ * The variables, files and log records through which four parts communicate: the core (the dsdebug process),
+ * `go-test.sh`, the program that builds the tests, and the gate, which is dsdebug's code inside Go's standard
+ * library. A step is an operation such as a channel send, and a stop is a step at which a goroutine waits. Steps are
+ * too frequent to ask about, so the gate gets a plan in its environment and appends to a log, and the core answers
+ * by creating files.
  */
 
 import { join } from 'node:path';
@@ -25,7 +28,9 @@ export const FILES = {
   settings: 'env',
   /** Beside a kept binary: its folder and its arguments. */
   call: 'call',
-  /** In the folder of a system. The last is a folder, which is emptied for each run. */
+  /**
+   * In the folder of a system, which is one start of the services. `run` is a folder that is emptied for each run.
+   */
   plan: 'plan',
   log: 'log',
   run: 'run',
@@ -36,7 +41,7 @@ export function execOf(script: string): string {
   return /\s/.test(script) ? `"${script}"` : script;
 }
 
-/** For `GOFLAGS`. @param folder that of the experiment */
+/** The `-exec` flag, quoted for `GOFLAGS`. @param folder the experiment's temporary folder */
 export function execFlagOf(folder: string): string {
   const flag = `-exec=${execOf(join(folder, FILES.exec))}`;
   return /\s/.test(flag) ? `'${flag}'` : flag;

@@ -1,10 +1,13 @@
-/** What `go env -w` has stored. */
+/** Reads the settings that `go env -w` has stored, so that dsdebug can add a flag without losing the user's own. */
 
 import { existsSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 
-/** The file is in Go's `os.UserConfigDir`. `flags` is its `GOFLAGS`, which the variable would hide. */
+/**
+ * The file is in Go's `os.UserConfigDir`. `flags` is the file's `GOFLAGS`, which an environment variable of that name
+ * would override.
+ */
 export function readGoSettings({ GOENV, APPDATA = '', XDG_CONFIG_HOME }: NodeJS.ProcessEnv): {
   text: string;
   flags: string;

@@ -1,4 +1,9 @@
-/** Turns the records of one test binary into events, and lets its goroutines go on. */
+/**
+ * Turns the log records of one Go test binary into events, and releases its waiting goroutines. The records come from
+ * the gate, dsdebug's code inside Go's standard library (see `protocol.ts`). A step is an operation such as a channel
+ * send, and a stop is a step at which a goroutine waits. A sign is an empty file that the gate looks for. The guard
+ * restores files that a delay has left damaged.
+ */
 
 import { writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
@@ -15,6 +20,7 @@ import { GOROUTINE_START, STEPS, type Subject } from './hooks.ts';
 import { isCountedByGate } from './plan.ts';
 import type { LogRecord } from './protocol.ts';
 
+/** The gate packs a socket's two ports into one number: local * PORTS + remote. */
 const PORTS = 2 ** 16;
 const IN_LIBRARY = /\/(?:pkg\/mod|vendor)\/(?!.*\/vendor\/)/;
 
@@ -24,7 +30,7 @@ export interface BinaryHost {
   readonly guard: FileGuard;
   /** The folder in which the gate looks for signs. */
   readonly signs: string;
-  /** Those of the plan. */
+  /** The faults of the gate's plan, to which its records refer by index. */
   readonly faults: readonly PlannedFault[];
   /** Whether a tap or the receiver of telemetry has this port. */
   isOurs(port: number): boolean;
@@ -35,13 +41,13 @@ export class TestBinary {
   readonly #id: string;
   readonly #host: BinaryHost;
   readonly #actors = new Map<number, Actor>();
-  /** By goroutine. One that no test has started belongs to the latest test. */
+  /** The test of each goroutine. A goroutine that no test has started belongs to the latest test. */
   readonly #tests = new Map<number, EventFacts['test']>();
   #latestTest: EventFacts['test'];
   readonly #failed = new Set<string | undefined>();
-  /** The names of the lines. */
+  /** Caches the short name of each source line. */
   readonly #lines = new Map<string, string>();
-  /** For each goroutine that waits, what to do when it goes on. */
+  /** By the number of a stop, what to do when its goroutine continues. */
   readonly #stops = new Map<string, (endMs?: number) => void>();
   /** The call with which each goroutine is destroying a file. */
   readonly #calls = new Map<number, number>();
@@ -95,7 +101,7 @@ export class TestBinary {
     writeFileSync(join(this.#host.signs, `${this.#id}-${name}`), '');
   }
 
-  /** Ends the stops that the gate has not reported the end of. */
+  /** Ends the stops whose end the gate has not reported. */
   close(): void {
     for (const end of this.#stops.values()) end();
     // A panic or a time-out skips the deferred calls of the other goroutines.
@@ -167,7 +173,10 @@ export class TestBinary {
     } else this.#wait(event, stop);
   }
 
-  /** The gate waits for the fault's time at most, and reports when it goes on. */
+  /**
+   * Offers a stop to the faults, and releases it at once if none holds it. The gate waits at most for the fault's
+   * duration, and reports when it continues.
+   */
   #wait(event: Event, stop: string): void {
     const { journal } = this.#host;
     let [isHeld, onEnd]: [boolean, ((endMs: number) => void) | undefined] = [false, undefined];
@@ -193,7 +202,7 @@ export class TestBinary {
       onEnd(call) {
         onEnd = call;
       },
-      // Only a hold acts on a step.
+      // A step can only be held, and not cut.
       cut() {},
       beginOutage: () => () => {},
     };
@@ -202,7 +211,7 @@ export class TestBinary {
     if (!isHeld) release();
   }
 
-  /** `places` are what it shares with the steps that it may race with. */
+  /** Describes what a step acts on. Two steps can race if they share one of their `places`. */
   #subjectOf(
     subject: Subject,
     detail: string,
@@ -230,7 +239,7 @@ export class TestBinary {
     return this.#actors.getOrInsertComputed(goroutine, () => this.#newActor());
   }
 
-  /** Two binaries may have one name, and number their goroutines alike. */
+  /** An actor gets a new number, since two binaries may have the same name and number their goroutines alike. */
   #newActor(): Actor {
     const number = this.#host.journal.newNumber();
     return { process: this.name, number, thread: number };

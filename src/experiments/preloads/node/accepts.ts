@@ -1,4 +1,8 @@
-/** Makes a server accept a connection late. It waits before Node.js has made a socket of it, so nothing of it is read. */
+/**
+ * Lets a fault delay the moment at which a server accepts a connection. The connection waits before Node.js has made
+ * a socket of it, so none of its bytes are read. This file is part of the preload, which dsdebug loads into a Node.js
+ * program to report and delay its operations.
+ */
 
 import { Server } from 'node:net';
 import { type Caller, findCaller } from './callers.ts';
@@ -6,7 +10,10 @@ import { askingFor, newLane } from './steps.ts';
 import { isWatching } from './unwatched.ts';
 import { after, apply, callThrough, field, isCallable, wrap } from './wrap.ts';
 
-/** The host is looked up between `listen` and `_listen2`. */
+/**
+ * The code that called `listen` on each server. It is saved because a host lookup may come between `listen` and
+ * `_listen2`.
+ */
 const callers = new WeakMap<object, Caller | undefined>();
 
 export function watchAccepts(): void {
@@ -32,7 +39,7 @@ function watchListener(server: Server, caller: Caller): void {
   });
 }
 
-/** As the kernel does with the connections that wait for a server which closes. */
+/** Resets a held connection whose server has closed, as the kernel does with connections that were not accepted. */
 function refuse(connection: unknown): void {
   const close = field(connection, 'reset') ?? field(connection, 'close');
   if (isCallable(close)) apply(close, connection, []);

@@ -1,4 +1,8 @@
-/** Makes the relative paths of a call absolute, and hides that in what the call gives back. */
+/**
+ * Anchors a call of `node:fs` to a folder: makes its relative paths absolute, and changes them back in its result or
+ * error. A call that a fault has delayed thus reaches the same files even if the program has changed its working
+ * folder meanwhile.
+ */
 
 import { Buffer } from 'node:buffer';
 import fs from 'node:fs';
@@ -8,27 +12,28 @@ import { apply, field, isCallable, isObject, wrap } from './wrap.ts';
 
 export interface Anchored {
   readonly args: unknown[];
-  /** Gets a result or an error. */
+  /** Puts the original paths back into a result or an error. */
   restore(value: unknown): unknown;
 }
 
 type Rename = (text: string) => string;
 
-/** These name what lies below their paths. */
+/** The functions whose results and errors name files below the given path. */
 const WALKERS = ['cp', 'readdir', 'opendir'];
 
 function isRelative(path: unknown): path is string | Uint8Array {
   return typeof path === 'string' ? path[0] !== '/' : isUint8Array(path) && path[0] !== '/'.charCodeAt(0);
 }
 
-/** @param positions those of the arguments that are paths */
+/** @param positions the indexes of the arguments that are paths */
 export function anchor(
   name: string,
   given: readonly unknown[],
   positions: readonly number[],
   folder: string,
 ): Anchored {
-  // The path is not normalized, since `link/..` need not be `.`. The dot tells it from one that was absolute before.
+  // The path is not normalized, since `link/..` need not be `.`. The `/./` distinguishes it from a path that was
+  // already absolute.
   const prefix = `${folder}/./`;
   const args = [...given];
   const joined: [string, string][] = [];

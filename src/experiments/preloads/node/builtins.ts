@@ -1,4 +1,7 @@
-/** Waits for built-in modules, so that none is loaded for a program that does not use it. */
+/**
+ * Defers the patching of a built-in module until the program loads it, so that no module is loaded for a program that
+ * does not use it.
+ */
 
 export const builtin: typeof process.getBuiltinModule = process.getBuiltinModule;
 
@@ -7,8 +10,8 @@ const listeners = new Map<unknown, () => void>();
 
 /**
  * Calls `use` before the program gets the module, whether by `require`, `import` or `getBuiltinModule`. Hooks of the
- * loader would change how every module is loaded. But Node.js appends each built-in one to a list, and a new element of an
- * array is first offered to its prototype.
+ * loader would change how every module is loaded. Instead, Node.js appends each built-in module to
+ * `process.moduleLoadList`, and a proxy as that array's prototype sees each new element.
  */
 export function whenLoaded(name: string, use: (exports: unknown) => void): void {
   const entry = `NativeModule ${name}`;

@@ -1,10 +1,13 @@
-/** Reads the stack without touching the program's `Error`. */
+/** Reads the call stack as V8 call sites, without changing the settings of the watched program's `Error`. */
 
 import { builtin } from './builtins.ts';
 
 type Capture = (frames: number, above: unknown) => unknown;
 
-/** It runs in a realm of its own. Settings of the program's `Error` would stay changed if `vm` timed out meanwhile. */
+/**
+ * This code runs in its own realm. Changes to the program's `Error` could not be undone if a `vm` timeout struck
+ * meanwhile.
+ */
 const CAPTURE = `
   Error.prepareStackTrace = (error, callSites) => callSites;
   (frames, above) => {
@@ -18,7 +21,7 @@ const { Script } = builtin('node:vm');
 let capture: Capture | undefined;
 
 /**
- * Undefined while another stack is being formatted, which reads source maps.
+ * The innermost frames. Undefined while another stack is being formatted, as when a formatter reads source maps.
  * @param above the function whose caller is the first frame
  */
 export function captureStack(frames: number, above: unknown = captureStack): NodeJS.CallSite[] | undefined {

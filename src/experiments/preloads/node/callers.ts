@@ -1,4 +1,9 @@
-/** Finds out from the stack on whose behalf an operation is made. */
+/**
+ * Finds from the stack which code has caused an operation, such as a file access. Each frame has an owner: the user's
+ * `project`, a `library`, a `tool` such as a test runner, or Node.js. Operations that a tool or Node.js makes for
+ * itself are not reported. Reports go to the core, the part of dsdebug that decides on faults. With tracing
+ * (`traceCallers`), the project's line is also followed across callbacks.
+ */
 
 import { createHook, executionAsyncResource } from 'node:async_hooks';
 import { fileURLToPath } from 'node:url';
@@ -25,7 +30,7 @@ interface Frame {
   readonly callSite: NodeJS.CallSite;
 }
 
-/** The innermost frame of the project, and those of the libraries below it, the innermost first. */
+/** The innermost frame of the project, and the library frames between it and the operation, the innermost first. */
 export interface Caller {
   readonly project?: Frame | undefined;
   readonly libraries?: readonly Frame[];
@@ -35,13 +40,16 @@ export interface Caller {
 /** The parts of the runtime that use files and programs for themselves. */
 const HOUSEKEEPING =
   /^node:internal\/(?:modules\/|source_map\/|test_runner\/|assert\/|errors\/|main\/(?:test_runner|watch_mode))/;
-/** These make one operation out of several. Streams and `glob` are known by their steps alone. */
+/**
+ * The files of `node:fs` that make one operation out of several calls. Streams and `glob` are left out, so that their
+ * single calls are reported.
+ */
 const COMPOSITE = /^node:(?:fs$|internal\/fs\/(?!streams|glob|sync_write_stream))/;
 const FRAMES = 40;
 const TRACED_FRAMES = 100;
 
 const scripts = new Map<string, Script>();
-/** With `trace`: the lines that each promise, timer or request goes back to. */
+/** With tracing: the caller that each promise, timer or request goes back to. */
 let causes: WeakMap<object, Caller> | undefined;
 let isInTool = false;
 /** The folder of the core's code, if that runs in this thread. */
@@ -52,7 +60,7 @@ export function setCoreFolder(folder: string): void {
 }
 
 /**
- * Undefined if it is the runtime or a test runner, which acts for itself.
+ * The caller of the current operation. Undefined if Node.js or a test runner is acting for itself.
  * @param isStepHidden whether a call from inside `node:fs` is a step of one that was already reported
  */
 export function findCaller(isStepHidden = true): Caller | undefined {
@@ -61,7 +69,8 @@ export function findCaller(isStepHidden = true): Caller | undefined {
   const caller = callerIn(callSites, isStepHidden);
   if (caller === undefined) return undefined;
   const [cause, isLoading] = [causes && findCause(causes), isInImport(callSites)];
-  // A fault finds its event by the line that it has without `trace`.
+  // The stack's own line wins over the traced one, because a fault selects its event by the line seen without
+  // tracing.
   return { ...caller, ...cause, project: caller.project ?? cause?.project, isLoading };
 }
 
@@ -75,7 +84,7 @@ export function findNearestCaller(entry: unknown): Caller | undefined {
   return owner === 'library' ? { libraries: [{ file, callSite }] } : undefined;
 }
 
-/** The code that a loader has called is the top level of a module. */
+/** Whether the stack is inside the top level of an imported module, which is the code that a loader has called. */
 function isInImport(callSites: readonly NodeJS.CallSite[]): boolean {
   let called: string | undefined;
   for (const callSite of callSites) {
@@ -87,8 +96,8 @@ function isInImport(callSites: readonly NodeJS.CallSite[]): boolean {
 }
 
 /**
- * With the name of the function of `node:fs` that it has called. Undefined also if only frames that await the operation are
- * known, as for a later step of a call.
+ * Like `findCaller`, with the name of the `node:fs` function that was called as `entry`. Undefined if the only known
+ * frames are awaiting the operation, as in a later step of a call.
  */
 export function findDirectCaller(): { caller: Caller | undefined; entry: string | undefined } | undefined {
   const callSites = captureStack(FRAMES)?.filter((site) => !site.isAsync()) ?? [];
@@ -115,7 +124,10 @@ function callerIn(callSites: readonly NodeJS.CallSite[], isStepHidden: boolean):
   return { libraries };
 }
 
-/** Runs the callback of a tool's operation. What a library does in it is the tool's too, though no frame says so. */
+/**
+ * Runs the callback of a tool's operation. What a library does in the callback then counts as the tool's work, though
+ * no frame shows that.
+ */
 export function asTool<Result>(run: () => Result): Result {
   const before = isInTool;
   isInTool = true;
@@ -138,7 +150,10 @@ export function originOf({ project, libraries = [], isLoading }: Caller): Origin
   };
 }
 
-/** From now on the project's line is known across callbacks, at the price of a stack for each of them. Returns what ends that. */
+/**
+ * Starts tracing, which follows the project's line across callbacks at the cost of a stack for each. Returns a
+ * function that stops it.
+ */
 export function traceCallers(): () => void {
   const known = new WeakMap<object, Caller>();
   causes = known;
@@ -154,7 +169,10 @@ export function traceCallers(): () => void {
   };
 }
 
-/** The frames that await an operation skip a chain of `then`, so its cause takes their place. */
+/**
+ * The caller on the synchronous stack, or else that of the current callback. V8's async frames are not used, since
+ * they skip chains of `then`.
+ */
 function findCause(known: WeakMap<object, Caller>): Caller {
   const libraries: Frame[] = [];
   for (const callSite of captureStack(TRACED_FRAMES) ?? []) {

@@ -1,4 +1,8 @@
-/** Reports a call before its work and after it, in each of the three forms that a call can have. */
+/**
+ * Wraps a function of the watched program so that each call is reported before its work and after it. A call can be
+ * synchronous, take a callback, or return a promise. The core, the part of dsdebug that decides on faults, answers
+ * each report: `go` continues, `wait` holds the call until a later answer, and `cut` makes it fail with an I/O error.
+ */
 
 import { ANSWERS, type Answer, type ReportOf } from '../protocol.ts';
 import { atExit } from './exit.ts';
@@ -11,19 +15,19 @@ export type Form = 'sync' | 'callback' | 'promise';
 
 export interface Call {
   readonly report: ReportOf<'file' | 'sql' | 'run'>;
-  /** Gets the result, and words it. By default it is `ok`. */
+  /** Describes a result for the report. The default is `ok`. */
   succeeded?(result: unknown): string;
-  /** By default it is the error's code. */
+  /** Describes an error for the report. The default is the error's code. */
   failed?(error: unknown): string;
-  /** Throws what the call would after an I/O error, or returns what it would. */
+  /** Simulates an I/O error: throws or returns what the real call would. */
   cut(): unknown;
   /** Frees a result that the program will not get. */
   discard?(result: unknown): void;
-  /** Told that the work is held while the program goes on. */
+  /** Called when the work is held while the program continues. */
   hold?(): Held;
   /** Undoes in a result or an error what `Describe` did to the arguments. */
   restore?(value: unknown): unknown;
-  /** If it is aborted during a hold, the call fails. */
+  /** The call fails if this signal is aborted during a hold. */
   readonly signal?: AbortSignal | undefined;
   /** For a callback that gets the result in place of an error. */
   readonly neverFails?: boolean;
@@ -42,7 +46,7 @@ export interface Held {
   restore(value: unknown): unknown;
 }
 
-/** Undefined for a call of no interest. It may replace arguments. */
+/** Describes a call, or returns undefined if it is of no interest. The function may replace arguments in `args`. */
 type Describe = (args: unknown[], self: unknown) => Call | undefined;
 type Result = { readonly value: unknown } | { readonly error: unknown };
 
@@ -93,7 +97,7 @@ function callWithCallback(call: Call, real: Callable, self: unknown, args: unkno
   }
   const begin = (work: () => unknown): void => {
     const result = resultOf(work);
-    // It is too late to throw.
+    // The original call has already returned, so the error goes to the callback.
     if ('error' in result) nextTick(finish, result.error);
   };
   const settle = (result: Result): void => nextTick(finish, ...argumentsOf(result));
@@ -152,7 +156,10 @@ function callForPromise(call: Call, real: Callable, self: unknown, args: unknown
   });
 }
 
-/** If the answer is `wait`, then `resume` is called later. It gets the result if no work is left to do. */
+/**
+ * Reports the start of a call. If the answer is `wait`, `resume` is called later, with the result if no work is left
+ * to do.
+ */
 function askToBegin(call: Call, resume: (known: Result | undefined, held?: Held) => void): [Answer, Held?] {
   let known: Result | undefined;
   let held: Held | undefined;
@@ -175,7 +182,7 @@ function askToBegin(call: Call, resume: (known: Result | undefined, held?: Held)
   return [answer, kept];
 }
 
-/** `deliver` gets what the program is to get, at once unless that is held. */
+/** Reports the end of a call. `deliver` gets the result for the program, at once unless the result is held. */
 function askToEnd(
   call: Call,
   held: Held | undefined,

@@ -1,4 +1,7 @@
-/** Puts the preloads back wherever this thread starts a program or a worker, also into an environment that was filtered. */
+/**
+ * Makes child processes and workers load the preloads too, even if the program gives them a filtered environment. A
+ * preload is the script that dsdebug loads into a Node.js or Python program to report and delay its operations.
+ */
 
 import { SHARE_ENV } from 'node:worker_threads';
 import { changesFor } from '../children.ts';
@@ -18,7 +21,10 @@ import { withLeftFolder } from './stragglers.ts';
 import { unwatched } from './unwatched.ts';
 import { apply, callThrough, field, isObject, rethrow, wrap } from './wrap.ts';
 
-/** The wrappers of `programs.ts` go in front of these, and clean the stacks of errors. @param exports those of `node:child_process` */
+/**
+ * The wrappers of `programs.ts` go around those installed here, and clean the stacks of errors.
+ * @param exports those of `node:child_process`
+ */
 export function keepInPrograms(exports: unknown, preload: Preload): void {
   changeSpawns(exports, ([file = '', ...words], env) => ({
     argv: wordsFor(file, [file, ...words], preload),
@@ -60,7 +66,10 @@ export function keepInExecve(preload: Preload): void {
   });
 }
 
-/** A worker with `env` or `execArgv` reads its options anew, from those two. Any other has those of its parent. */
+/**
+ * A worker with `env` or `execArgv` reads its options anew from those two, so the preload is added there. Other
+ * workers inherit it.
+ */
 export function keepInWorkers(preload: Preload): void {
   const threads = builtin('node:worker_threads');
   const putBack = { ...preload, code: preload.code + PUT_BACK };
@@ -119,7 +128,9 @@ function restored(argv: readonly string[], env: Environment, preload: Preload): 
   return { ...env, ...unwatched(() => changesFor(argv.map(String), env, preload)) };
 }
 
-/** Node.js does not start if it cannot read its preload. */
+/**
+ * Whether a child runs as another user. It gets no preload, since Node.js does not start if it cannot read the file.
+ */
 function isOtherUser(options: unknown): boolean {
   const uid = field(options, 'uid');
   return typeof uid === 'number' && uid !== process.geteuid?.();

@@ -1,4 +1,8 @@
-/** Stalls the thread after it has read a clock. The reading itself is never changed. */
+/**
+ * Lets a fault stall (block) the thread right after the program has read a clock, so that the reading is stale when
+ * used. The reading itself is never changed. This file is part of the preload, which dsdebug loads into a Node.js
+ * program to report and delay its operations.
+ */
 
 import { builtin } from './builtins.ts';
 import { findCaller } from './callers.ts';
@@ -7,7 +11,9 @@ import { replace } from './undo.ts';
 import { after, apply, callThrough, type Interceptor, rethrow, wrap } from './wrap.ts';
 
 const { construct, get } = Reflect;
-/** A context can be given the `Date` of another. */
+/**
+ * The `Date` proxies made so far. A `vm` context can be given the `Date` of another, which must not be wrapped twice.
+ */
 const watched = new WeakSet<object>();
 
 export function watchClocks(): void {
@@ -38,7 +44,8 @@ function watchDate(global: typeof globalThis): void {
   if (typeof real !== 'function' || watched.has(real)) return;
   const stall = stallAtCalls('clock', 'new Date');
   const inherited = real.toString;
-  // Programs tell a date by the name in the source of its constructor, and that of a proxy has none.
+  // Programs recognize a date by the name in its constructor's source text, and the source text of a proxy has no
+  // name.
   const toSource = new Proxy(inherited, {
     apply: (_real, self, args) => apply(inherited, self === proxy ? real : self, args),
   });

@@ -1,4 +1,8 @@
-/** Keeps a socket in the state of connecting for as long as a cut lets new connections wait. */
+/**
+ * Simulates an outage after a fault has cut a connection: new sockets stay in the connecting state until the core
+ * lets them continue. The core is the part of dsdebug that gets the reports of a watched program and decides on
+ * faults.
+ */
 
 import type { Socket } from 'node:net';
 import { type Address, ANSWERS, type ReportOf } from '../protocol.ts';
@@ -9,7 +13,7 @@ import { apply, wrap } from './wrap.ts';
 const paths = new WeakMap<Socket, string | undefined>();
 let hasSeenCut = false;
 
-/** Until then no connection can have to wait, so none is asked about. */
+/** Notes that a connection was cut. Before the first cut no new connection can have to wait, so none is reported. */
 export function noteCut(): void {
   hasSeenCut = true;
 }
@@ -40,7 +44,7 @@ export function watchConnecting(socket: Socket, path: string | undefined): void 
     });
     if (answer !== ANSWERS.wait) return apply(real, socket, args);
     withheld = { report, events };
-    // Node.js then keeps reads, writes and the end until the event comes.
+    // Node.js then defers reads, writes and `end` until the `connect` event comes.
     return Reflect.set(socket, 'connecting', true);
   });
 }

@@ -1,4 +1,7 @@
-/** Remembers under which path each descriptor and `FileHandle` was opened. */
+/**
+ * Remembers the path under which each descriptor and `FileHandle` was opened, so that reports can name the file. Also
+ * postpones closing a file while a fault holds (delays) an operation on it.
+ */
 
 import fs from 'node:fs';
 import type { Caller } from './callers.ts';
@@ -8,9 +11,9 @@ import { apply, callThrough, field, isObject, wrap } from './wrap.ts';
 export interface OpenFile {
   readonly path: string;
   readonly opener: Caller;
-  /** A descriptor can be closed unseen, and its number used again. */
+  /** Whether a descriptor still refers to this file. It may have been closed unseen, and its number used again. */
   isAt(fd: number): boolean;
-  /** Its operations that were held and have not ended, and what waits for them. */
+  /** The held operations on this file that have not ended, and the calls of `close` that wait for them. */
   readonly held: Set<object>;
   readonly closers: (() => void)[];
 }

@@ -1,6 +1,7 @@
 /**
- * For a watch that begins in a running program: reports the calls of functions that were taken from `node:fs` before they
- * were wrapped, as by `const { readFile } = require('fs/promises')` or graceful-fs. All of them end in one native binding.
+ * For when dsdebug starts watching a program that is already running, as `race` does: reports the calls of functions
+ * that were taken from `node:fs` before they were wrapped, as by `const { readFile } = require('fs/promises')` or
+ * graceful-fs. All of them end in one native binding, which is wrapped here.
  */
 
 import { isBigInt64Array, isFloat64Array } from 'node:util/types';
@@ -28,7 +29,10 @@ const RENAMED: Readonly<Record<string, string>> = {
   writeFileUtf8: 'writeFile',
   writeString: 'write',
 };
-/** Their first step stands for them, since their later ones have no caller. */
+/**
+ * Calls that take several native steps. The first step is reported under the call's name, since later steps have no
+ * caller on the stack.
+ */
 const WHOLES = new Set(['rm', 'cp', 'truncate', 'appendFile']);
 /** These classes do a whole call in one step. */
 const JOBS = { ReadFileJob: 'readFile', WriteFileJob: 'writeFile' };
@@ -52,7 +56,10 @@ function watchFunction(binding: object, key: string, name: string): void {
   });
 }
 
-/** The functions with callbacks keep the class to themselves, so the paths of their jobs are unknown. */
+/**
+ * Wraps a job class. The callback functions of `node:fs` keep their own reference to the class, so the paths of their
+ * jobs are unknown.
+ */
 function watchJobs(binding: object, key: string, name: string): void {
   const Job = field(binding, key);
   if (!isCallable(Job)) return;

@@ -1,4 +1,8 @@
-/** For a watch that begins in a running program: finds the sockets and the pipes to children that are open already. */
+/**
+ * For when dsdebug starts watching a program that is already running, as `race` does: finds the sockets and the pipes
+ * to children that are open already, and makes them links. A link is a connection whose bytes are reported and can be
+ * delayed. A task is the number of the raced operation that is running.
+ */
 
 import { Server, Socket } from 'node:net';
 import { basename } from 'node:path';
@@ -7,21 +11,21 @@ import { currentTask, inTask } from './tasks.ts';
 import { isWatching } from './unwatched.ts';
 import { after, apply, type Callable, field, isObject, wrap } from './wrap.ts';
 
-/** By their standard inputs. */
+/** The child processes, by their standard input streams. */
 const children = new WeakMap<object, object>();
 /** The sockets that have written, by their local ports. */
 const clients = new Map<unknown, WeakRef<Socket>>();
 
-/** Each becomes a link at its first write, since a protocol can be recognized at the start of a request. */
+/** A socket becomes a link at its next write, since a protocol can be recognized at the start of a request. */
 export function adoptSockets(childProcess: unknown): void {
-  // Only those that keep the process alive are listed.
+  // Only the handles that keep the process alive are listed.
   for (const handle of apply(Reflect.get(process, '_getActiveHandles') as Callable, process, []) as unknown[])
     noteChild(handle);
   after(field(field(childProcess, 'ChildProcess'), 'prototype'), 'spawn', (_result, child) =>
     noteChild(child),
   );
   wrap(Socket.prototype, '_writeGeneric', (real, socket, args) => {
-    // A link writes what it has held through a view of its socket.
+    // A link writes its delayed bytes through an object derived from the socket, which must not be adopted again.
     if (!isClient(socket) || !Object.hasOwn(socket, '_writableState')) return apply(real, socket, args);
     if (!linkOf(socket) && isWatching() && adopt(socket))
       return apply(Reflect.get(socket, '_writeGeneric'), socket, args);
@@ -33,7 +37,7 @@ export function adoptSockets(childProcess: unknown): void {
   });
 }
 
-/** A server in this thread works for the operation whose request it has read. */
+/** Attributes the work of a server in this thread to the task whose request the server has read. */
 export function followRequests(): void {
   const taskOf = (socket: unknown): number | undefined =>
     linkOf(clients.get(field(socket, 'remotePort'))?.deref())?.task() ?? currentTask();

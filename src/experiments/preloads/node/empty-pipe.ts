@@ -1,6 +1,7 @@
 /**
- * Closes a child's output while its bytes are late. They have not come, so its next write finds the pipe broken. Linux
- * would otherwise tell a child that waits at the full pipe that it was reset.
+ * Closes the pipe from a child while a fault delays the child's output. The pipe is emptied first, as if those bytes
+ * had not been written yet, so that the child's next write finds a broken pipe. With unread bytes, Linux would give
+ * a child that waits at the full pipe a connection reset instead.
  */
 
 import { Buffer } from 'node:buffer';
@@ -9,7 +10,7 @@ import { builtin } from './builtins.ts';
 import { unwatched } from './unwatched.ts';
 import { apply, field, isCallable } from './wrap.ts';
 
-/** More than a pipe takes. */
+/** More than a pipe can hold, so that one read empties it. */
 const PIPE_BYTES = 2 ** 20;
 // They are taken before a test can replace them.
 const { readFileSync, readSync } = fs;

@@ -1,4 +1,4 @@
-/** Finishes what is held when a thread exits. */
+/** Runs actions when the thread exits, so that writes which a fault has delayed are completed and not lost. */
 
 const actions = new Set<() => void>();
 
@@ -7,7 +7,10 @@ export function isExiting(): boolean {
   return Reflect.get(process, '_exiting') === true;
 }
 
-/** The action runs before the program's own listeners, which may clean up after it. Returns what cancels it. */
+/**
+ * Registers an action, which runs before the program's own exit listeners, since those may clean up. Returns a
+ * function that cancels it.
+ */
 export function atExit(action: () => void): () => void {
   if (actions.size === 0) process.prependListener('exit' as 'beforeExit', runAll);
   actions.add(action);

@@ -1,4 +1,7 @@
-/** What each function of `node:fs` does to which of its arguments. */
+/**
+ * A table of the `node:fs` functions that the preload reports: which arguments are paths or data, and how a result is
+ * summarized. The preload is the script that dsdebug loads into a program to report and delay its operations.
+ */
 
 import { digest } from './outcomes.ts';
 import { field } from './wrap.ts';
@@ -6,11 +9,14 @@ import { field } from './wrap.ts';
 export interface Operation {
   /** The positions of the arguments that are paths, descriptors or handles. */
   readonly paths: readonly number[];
-  /** Whether its second argument is what it writes. */
+  /** Whether the second argument is the data to write. */
   readonly hasData?: boolean;
-  /** If it can create a file, the position of the argument that has the mode. */
+  /** For a function that can create a file, the position of the argument that has the mode. */
   readonly modeAt?: number;
-  /** Whether an exit lets it finish, and leaves a change. One that takes several turns of the event loop is cut short. */
+  /**
+   * Whether a started call still changes the disk if the process exits. A call that takes several turns of the event
+   * loop is cut short.
+   */
   readonly outlastsExit?: boolean;
   outcome?(result: unknown, args: readonly unknown[]): string;
 }

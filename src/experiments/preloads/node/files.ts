@@ -1,4 +1,9 @@
-/** Reports the operations of `node:fs`. */
+/**
+ * Wraps the functions of `node:fs`, so that the program's file operations are reported and a fault can delay them or
+ * make them fail. Only shared files count: those outside installed packages and excluded folders. Operations that a
+ * tool, such as a test runner, makes for itself are skipped. This file is part of the preload, which dsdebug loads
+ * into a Node.js program to report and delay its operations.
+ */
 
 import fs from 'node:fs';
 import { anchor } from './anchor.ts';
@@ -18,7 +23,9 @@ import { after, apply, callThrough, field, isCallable, isObject, wrap } from './
 const MAX_UNOPENED_STREAMS = 1000;
 
 const { closeSync } = fs;
-/** Who made the streams that will open their files in a later tick. Undefined stands for a tool. */
+/**
+ * By path, the code that created each stream which will open its file in a later tick. Undefined stands for a tool.
+ */
 const streamMakers = new Map<string, Caller | undefined>();
 let areHandlesWatched = false;
 
@@ -57,7 +64,7 @@ function watchPromises(promises: object): void {
     );
 }
 
-/** The class is not exported, so it is known only from its first instance. */
+/** Wraps the methods of `FileHandle`. The class is not exported, so it is known only from its first instance. */
 function watchHandles(handle: object): void {
   if (areHandlesWatched) return;
   areHandlesWatched = true;
@@ -157,7 +164,7 @@ function noteStream(stream: unknown): void {
   if (path === undefined || !isShared(path) || !isWatching()) return;
   if (streamMakers.size >= MAX_UNOPENED_STREAMS) streamMakers.clear();
   const maker = findCaller();
-  // A stream works long after it was made.
+  // A stream works long after it was made, so its operations do not count as part of loading a module.
   streamMakers.set(path, maker && { ...maker, isLoading: false });
 }
 

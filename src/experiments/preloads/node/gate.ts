@@ -1,4 +1,9 @@
-/** Where this thread reports, and where its operations wait for their answers. */
+/**
+ * The gate is where this thread reports an operation and waits for the answer. The core is the part of dsdebug that
+ * gets the reports of a watched program and decides on faults. An answer is `go`, a fault such as `cut`, or `wait`,
+ * which holds an asynchronous operation until a later answer. Once the gate is closed, every operation continues
+ * unreported.
+ */
 
 import { AsyncResource } from 'node:async_hooks';
 import timers from 'node:timers';
@@ -7,15 +12,15 @@ import { ANSWERS, type Answer, type Report } from '../protocol.ts';
 import { isExiting } from './exit.ts';
 import { followHold } from './stragglers.ts';
 
-/** The way to the core. Its first two methods throw if the core has gone. */
+/** The connection to the core. `exchange` and `keepAlive` throw if the core has gone. */
 export interface Core {
   exchange(report: Report): Answer;
-  /** Told when an operation begins to wait, and when none does any more. */
+  /** Called when an operation begins to wait, and when no operation waits any more. */
   keepAlive(isWaiting: boolean): void;
   close(): void;
 }
 
-/** The most content in one report. */
+/** The most bytes of content in one report. */
 export const MAX_REPORTED_BYTES = 2 ** 20;
 
 // It is taken before a test can replace it.
@@ -52,14 +57,16 @@ export function ask(report: Report): Answer {
   try {
     return core.exchange(report);
   } catch (error) {
-    // The program's stack has overflowed. Otherwise the core has gone.
+    // A `RangeError` means that the program's stack has overflowed. Any other error means that the core has gone.
     if (error instanceof RangeError) throw error;
   }
   closeGate();
   return ANSWERS.go;
 }
 
-/** If the answer is `wait`, then `later` gets the real one, in a later turn of the event loop. */
+/**
+ * Reports without blocking. If the answer is `wait`, `later` gets the final answer in a later turn of the event loop.
+ */
 export function askOrWait(report: Report & { id?: number }, later: (answer: Answer) => void): Answer {
   if (isExiting()) return ask(report);
   const id = nextNumber();
@@ -82,7 +89,10 @@ export function askOrWait(report: Report & { id?: number }, later: (answer: Answ
   return answer;
 }
 
-/** Each operation goes on in a callback of its own, as it would have, so one that throws takes no other with it. */
+/**
+ * Resumes a held operation. Each resumes in its own callback, as it would have without the hold, so that an exception
+ * affects no other.
+ */
 export function release(id: number, answer: Answer): void {
   const later = waiting.get(id);
   waiting.delete(id);

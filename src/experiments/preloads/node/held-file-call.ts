@@ -1,4 +1,7 @@
-/** Keeps what an asynchronous call of `node:fs` had when it was made, for as long as it is held. */
+/**
+ * Saves the arguments, working folder and umask of an asynchronous `node:fs` call that a fault holds (delays). The
+ * program may change all of them meanwhile, and the call must later do what it would have done at once.
+ */
 
 import { Buffer } from 'node:buffer';
 import fs from 'node:fs';
@@ -13,11 +16,14 @@ import { absolute, keepFolder } from './places.ts';
 import { keepUmask } from './umask.ts';
 import { apply, type Callable, field, isCallable, isObject } from './wrap.ts';
 
-/** Every operation on these fails, and does nothing. */
+/**
+ * Every operation on this path and this descriptor fails without effect, so they can be used to validate the other
+ * arguments.
+ */
 const NO_PATH = '/dev/null/none';
 const NO_DESCRIPTOR = 2 ** 31 - 1;
 
-/** They are taken before they are wrapped, and before a test can replace them. */
+/** The synchronous functions of `node:fs`, taken before they are wrapped and before a test can replace them. */
 const unwrapped: Readonly<Record<string, unknown>> = Object.fromEntries(
   Object.keys(fs).flatMap((name) => (name.endsWith('Sync') ? [[name, field(fs, name)]] : [])),
 );
@@ -43,7 +49,8 @@ export function holdFileCall(
     return copy;
   });
   const hasStream = operation.hasData && isObject(args[1]) && args[1] === given[1];
-  // A write that has begun is not undone by an abort, and one in several steps would stop with the file emptied.
+  // The signal is dropped: an abort would not undo a write that has begun, and could stop a write of several steps
+  // with the file emptied.
   if (operation.hasData && !hasStream && !isAborted && field(args[2], 'signal'))
     Reflect.set(args[2] as object, 'signal', undefined);
   const folder = keepFolder();
@@ -56,13 +63,14 @@ export function holdFileCall(
     const anchored = anchor(name, args, operation.paths, folder());
     restoreNames = anchored.restore;
     afterCreating = beforeCreating?.(absolute(anchored.args[0]) ?? '/');
-    // Another thread has closed it, and its number may be another file's by now.
+    // Another thread may have closed the descriptor, and its number may be another file's by now.
     const isLost = file && typeof args[0] === 'number' && !file.isAt(args[0]);
     return isLost ? anchored.args.with(0, NO_DESCRIPTOR) : anchored.args;
   }
 
   const twin = unwrapped[`${name}Sync`];
-  // Only a file that is created outlasts its opening. One that was emptied at an exit would never be filled.
+  // At an exit, an `open` is completed only if it writes without truncating. A file that was emptied then would never
+  // be filled.
   const opening = { operation: name, flags: flagsOf(args) };
   const isMoot = name === 'open' && (!writes(opening) || truncates(opening));
   const isFinishedAtExit = operation.outlastsExit && !isMoot && !isAborted && !hasStream;
@@ -94,12 +102,12 @@ export function holdFileCall(
   };
 }
 
-/** Those of a call of `open`. */
+/** The flags of a call of `open`. */
 export function flagsOf([, flags]: readonly unknown[]): string | number {
   return typeof flags === 'string' || typeof flags === 'number' ? flags : 'r';
 }
 
-/** That among the options of a call. */
+/** The abort signal among the options of a call. */
 export function signalOf(args: readonly unknown[]): AbortSignal | undefined {
   const signals = args.slice(1).map((arg) => field(arg, 'signal') as AbortSignal | undefined);
   return signals.find((signal) => typeof field(signal, 'aborted') === 'boolean');

@@ -1,6 +1,9 @@
 /**
- * Brings the bytes of HTTP/2 sessions up to JavaScript. Their native part reads and writes the handle of the socket
- * itself, so it is given another handle. The session keeps its real socket, with its addresses, events and lifetime.
+ * Diverts the bytes of HTTP/2 client sessions through JavaScript, so that they can be reported and delayed. A
+ * session's native part reads and writes the socket's handle directly, so it is given a substitute handle that leads
+ * to a link (`link.ts`), the reported form of a connection. The session keeps its real socket, with its addresses,
+ * events and lifetime. An origin is the source line that made a request, and a receipt calls back once bytes are
+ * really written.
  */
 
 import { Buffer } from 'node:buffer';
@@ -20,19 +23,19 @@ interface JsStream {
 
 type Request = Duplex & { readonly id?: number; readonly pending: boolean };
 
-/** By the ids of the open streams of a session. */
+/** The origin of each open stream of a session, by the stream's id. */
 type Origins = Map<number | undefined, Origin>;
 
 const PREFACE = 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n';
 const FRAME_HEADER_BYTES = 9;
 const { nextTick } = process;
 const origins = new WeakMap<object, Origins>();
-/** For the bytes that each request has sent so far. */
+/** For each request, the receipt for the bytes that it has sent so far. */
 const receipts = new WeakMap<Origin, Receipt>();
-/** The native part of a session does not keep its handle from being collected. */
+/** The substitute handles. A session's native part does not keep its handle from being garbage collected. */
 const handles = new WeakMap<object, JsStream>();
 
-/** Whether the bytes of a client's session pass a link. One that is still connecting will. */
+/** Whether the bytes of a client's session pass through a link, or will once the session has connected. */
 export function isDiverted(session: unknown): boolean {
   const native = hidden(session, 'kHandle');
   return isObject(native) ? handles.has(native) : linkOf(hidden(session, 'socket')) !== undefined;
@@ -61,7 +64,8 @@ function hookSessions(connect: Callable): void {
   after(Object.getPrototypeOf(sample), 'request', (stream, session) => {
     if (isObject(session)) noteOrigin(stream as Request, originsOf(session));
   });
-  // It is called once the socket is connected, so a link that the core ignores stays as it is.
+  // `consume` is called once the socket is connected, so it is known by then whether the link is reported. If not,
+  // the real handle stays.
   wrap(Object.getPrototypeOf(native), 'consume', (consume, self, args) => {
     const session = hidden(self, 'owner_symbol');
     if (!isObject(self) || !isObject(session)) return apply(consume, self, args);
@@ -78,7 +82,7 @@ function attach(handle: JsStream, channel: Channel, known: Origins): JsStream {
     isClosing: () => false,
     onreadstart: () => channel.setReading(true),
     onreadstop: () => channel.setReading(false),
-    /** It gets what comes after the session has ended. */
+    /** Discards what arrives after the session has ended. */
     onread() {},
     onwrite(request: object, chunks: Buffer[]): number {
       const parts = byRequest(Buffer.concat(chunks), known);
@@ -98,7 +102,10 @@ function attach(handle: JsStream, channel: Channel, known: Origins): JsStream {
   });
 }
 
-/** One write has whole frames, of any number of requests. Each request is reported apart, with its own line. */
+/**
+ * Splits a write, which has whole frames of any number of requests, so that each request is reported with its own
+ * source line. A frame's header has its length in the first 3 bytes, and its stream id at offset 5.
+ */
 function* byRequest(bytes: Buffer, known: Origins): Generator<{ bytes: Buffer; origin: Origin | undefined }> {
   let start = 0;
   let origin: Origin | undefined;

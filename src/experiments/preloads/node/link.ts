@@ -1,4 +1,9 @@
-/** Reports the bytes of one client socket, and delivers them in order. */
+/**
+ * A link is one client socket of the watched program. Its bytes are reported in both directions, and delivered in
+ * order once the core has answered. The core is the part of dsdebug that gets the reports of a watched program and
+ * decides on faults. The answer `go` delivers the bytes, `wait` holds them, `cut` resets the connection, and `last`
+ * delivers them and then ends the connection. Held writes queue in the outbox, and held reads in the inbox.
+ */
 
 import { Buffer } from 'node:buffer';
 import { Socket } from 'node:net';
@@ -17,17 +22,17 @@ import { apply, type Callable, callThrough, field, isCallable, isObject, symbolO
 interface Link {
   readonly caller: Caller;
   readonly path: string | undefined;
-  /** The operation that wrote last. What comes back is taken for its work. */
+  /** The number of the raced operation that wrote last. Incoming bytes are attributed to that operation. */
   task(): number | undefined;
-  /** TLS goes on with the connection. */
+  /** Stops reporting this link, as when a TLS socket takes over the connection. */
   handOver(): void;
   /** From now on `read` gets the bytes in place of the socket's stream. Undefined if the link is not reported. */
   divert(read: (bytes: Buffer) => void): Channel | undefined;
 }
 
-/** The connection of a socket, for a user that bypasses its stream. */
+/** The connection of a socket, for code that bypasses the socket's stream, such as an HTTP/2 session. */
 export interface Channel {
-  /** `done` is told when it takes more, which may be before the bytes are written. */
+  /** `done` is called when the channel can take more, which may be before the bytes are written. */
   write(bytes: Buffer, origin: Origin | undefined, done: Done): void;
   receipt(): Receipt;
   /** Returns a status of libuv. */
@@ -41,7 +46,7 @@ interface Arrival {
   answer: Answer;
 }
 
-/** What takes the place of the methods of a socket. A socket that connects again gets new ones. */
+/** The replacements for the methods of a socket. A socket that connects again gets new ones. */
 type Hooks = Record<
   (typeof HOOKED)[number] | 'onread' | 'onactivity',
   (real: Callable, args: unknown[]) => unknown
@@ -62,7 +67,10 @@ export function linkOf(socket: unknown): Link | undefined {
   return isObject(socket) ? links.get(socket) : undefined;
 }
 
-/** @param earlier for a socket that is open already. The answers to a child's input come from its output. */
+/**
+ * @param earlier set for a socket that is open already. `input` is where replies arrive: for a child's stdin, its
+ * stdout.
+ */
 export function watchLink(
   socket: Socket,
   caller: Caller,
@@ -80,7 +88,7 @@ export function watchLink(
   let queuedBytes = 0;
   let reader: ((bytes: Buffer) => void) | undefined;
   let isReading = true;
-  /** What has called `end`. */
+  /** The code that called `end`. */
   let ender: Caller | undefined;
   const sender = newSender(socket, (later) => {
     if (!reportsEnds || state !== 'reported') return ANSWERS.go;
@@ -178,13 +186,13 @@ export function watchLink(
       return queuedBytes <= MAX_QUEUED_BYTES;
     },
 
-    /** Node.js calls it just before `push`. Bytes that are held have not come, as far as the socket's timeout knows. */
+    /** Node.js calls this just before `push`, to restart the socket's timeout. Held bytes must not restart it. */
     onactivity(real, args) {
       if (!socket.timeout || !isReported()) return apply(real, socket, args);
       return nextTick(() => inbox.length === 0 && !socket.destroyed && restartIdleTime(socket));
     },
 
-    /** The program's buffer is filled again by the next read, so the whole thread waits. */
+    /** With the `onread` option, the next read overwrites the program's buffer, so a hold blocks the whole thread. */
     onread(real, args) {
       const [size, view] = args as [number, Uint8Array];
       const base64 = (): string => Buffer.from(view.buffer, view.byteOffset, size).toString('base64');
@@ -235,7 +243,8 @@ export function watchLink(
   for (const end of [socket, input])
     links.set(end, { caller, path, hooks, handOver, divert, task: () => task });
   if (earlier) return;
-  // Its first bytes announce a link. One that stays silent is announced once it is clear that TLS did not take it.
+  // A link is announced to the core with its first bytes. A silent link is announced once it is clear that TLS did
+  // not take it over.
   socket.prependOnceListener('encrypted' in socket ? 'secureConnect' : 'connect', () => {
     isConnected = true;
     setImmediate(isReported).unref();

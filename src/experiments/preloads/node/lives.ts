@@ -1,4 +1,8 @@
-/** Makes a child or a worker late as it starts, sends a message or exits, and stalls the thread that has started a worker. */
+/**
+ * Lets a fault delay a child process or a worker when it starts, sends a message or exits, and block the thread that
+ * has just started a worker. This file is part of the preload, which dsdebug loads into a Node.js program to report
+ * and delay its operations.
+ */
 
 import { getEnvironmentData, isMainThread, setEnvironmentData } from 'node:worker_threads';
 import type { Origin } from '../protocol.ts';
@@ -11,12 +15,18 @@ import { isWatching } from './unwatched.ts';
 import { apply, type Callable, callThrough, rethrow, wrap } from './wrap.ts';
 
 export const AFTER_SPAWN: Step = { kind: 'thread', name: 'after spawn' };
-/** Under this key a worker finds the line that has started it. One that a test runner has started has none. */
+/**
+ * The key under which a worker finds the source line that started it. A worker that a test runner started has no such
+ * line.
+ */
 const STARTED_BY = 'dsdebug started by';
 
 const threads = builtin('node:worker_threads');
 
-/** To be called just before the thread's script runs. The core knows the line that has started a child. */
+/**
+ * To be called just before the thread's script runs. A child reports no source line, since dsdebug knows the line
+ * that started it.
+ */
 export function watchOwnLife(): void {
   const what = isMainThread ? 'child' : 'worker';
   const origin = isMainThread ? {} : (getEnvironmentData(STARTED_BY) as Origin | undefined);
@@ -34,7 +44,7 @@ export function watchOwnLife(): void {
   ask({ type: 'step', kind: 'life', name: `start ${what}`, ...origin });
 }
 
-/** A listener would be counted, and could be removed. */
+/** Wraps `process.emit`, since the program could count or remove an `exit` listener. */
 function beforeExitListeners(action: () => void): void {
   const own: object = Object.getPrototypeOf(process);
   const emitter: { emit: Callable } = Object.getPrototypeOf(own);
@@ -44,7 +54,7 @@ function beforeExitListeners(action: () => void): void {
       hasRun = true;
       action();
     }
-    // `node:domain` replaces it.
+    // `emit` is looked up at each call, because `node:domain` replaces it.
     return apply(emitter.emit, self, args);
   });
 }

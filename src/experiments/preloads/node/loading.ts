@@ -1,4 +1,7 @@
-/** Tells the modules that a program imports from its script and its test file. */
+/**
+ * Distinguishes imported modules from the program's main script and the running test file. Only the top level of an
+ * imported module counts as loading.
+ */
 
 import { realPathOf } from './places.ts';
 import { runningTest } from './running-test.ts';

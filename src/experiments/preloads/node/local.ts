@@ -1,6 +1,7 @@
 /**
- * The preload for a program that is running already, with the core in the same thread. Its modules keep state, so each
- * watch loads this script anew.
+ * The entry point for watching a program that is already running, as the library's `race` does. It wraps files,
+ * sockets, SQLite and child processes like the preload, and undoes that at the end. The core, which gets the reports
+ * and decides on delays, runs in the same thread. The modules here keep state, so each watch loads this script anew.
  */
 
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
@@ -44,7 +45,7 @@ export function watch(core: LocalCore): LocalWatch {
     trace: traceCallers,
     async stop() {
       closeGate();
-      // What was held goes on in this turn, and later writes must not pass it.
+      // Held operations resume in this turn of the event loop, and later writes must not overtake them.
       await nextTurn();
       undo();
     },
@@ -52,7 +53,7 @@ export function watch(core: LocalCore): LocalWatch {
 }
 
 function begin(core: LocalCore): void {
-  // Waiting for these would change the loader.
+  // These modules are loaded now, because waiting for them with `whenLoaded` would leave a change in the loader.
   for (const name of ['http2', 'tls', 'sqlite']) builtin(`node:${name}`);
   const programs = builtin('node:child_process');
   setPolicy(core.policy);
@@ -61,7 +62,7 @@ function begin(core: LocalCore): void {
   openGate({
     exchange: (report) =>
       unwatched(() => core.hear(report, (answer) => release(Number(field(report, 'id')), answer))),
-    // Whoever holds an operation is waiting for something else.
+    // The core, in this thread, keeps the process alive while it holds an operation.
     keepAlive() {},
     close() {},
   });

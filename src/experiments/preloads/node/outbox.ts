@@ -1,4 +1,8 @@
-/** The writes of a link that are held, or queue behind one that is. */
+/**
+ * The queue of writes to a socket or pipe that a fault holds (delays), and of the writes behind them. Each write is a
+ * parcel with an answer from dsdebug: `go` sends it, `wait` holds it, and `cut` fails the connection. Parcels leave
+ * in order.
+ */
 
 import { Buffer } from 'node:buffer';
 import type { Writable } from 'node:stream';
@@ -20,24 +24,24 @@ export interface Outbox {
   isEmpty(): boolean;
   isFull(): boolean;
   add(parcel: Parcel): void;
-  /** For all that was added so far. */
+  /** A receipt for all parcels that were added so far. */
   receipt(): Receipt;
-  /** Sends what has been answered. */
+  /** Sends the parcels at the front of the queue that no longer wait. */
   pump(): void;
-  /** Sends all, whatever the answers. */
+  /** Releases all parcels that wait, and sends them. */
   flush(): void;
 }
 
-/** Beyond this the program is made to wait, as by the buffers of a network. */
+/** With more bytes queued than this, the program has to wait, as it would for full network buffers. */
 export const MAX_QUEUED_BYTES = 4 * 2 ** 20;
 
-/** @param fail gets no error if the link is to be cut */
+/** @param fail destroys the connection. It is called without an error for the answer `cut`. */
 export function newOutbox(
   write: (bytes: Buffer, done: Done) => void,
   fail: (error?: Error) => Error,
 ): Outbox {
   const parcels: Parcel[] = [];
-  /** What waits for each parcel that is still here. */
+  /** The callbacks that wait for each queued parcel. */
   const followers = new Map<Parcel | undefined, Done[]>();
   let size = 0;
   let isWriting = false;
@@ -55,7 +59,10 @@ export function newOutbox(
     for (const done of due) done(error);
   }
 
-  /** TLS takes one write at a time, and an exit leaves time for only one. So it has all that may go. */
+  /**
+   * Sends all parcels that are ready in a single write, because TLS takes one write at a time and an exit leaves time
+   * for only one.
+   */
   function send(): void {
     const stop = parcels.findIndex(({ answer }) => answer !== ANSWERS.go);
     const ready = parcels.slice(0, stop < 0 ? undefined : stop).map(({ bytes }) => bytes);

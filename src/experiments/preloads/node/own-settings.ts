@@ -1,14 +1,20 @@
-/** Finds the settings of this thread: see `../settings.ts`. */
+/**
+ * Finds the settings of the preload, the script that dsdebug loads into a program to report its operations. They come
+ * as a code, in `NODE_OPTIONS` or from the parent thread; see `../settings.ts`.
+ */
 
 import { dirname } from 'node:path';
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
 import { codesIn, isLive, type Preload, PUT_BACK, withoutPutBack } from '../settings.ts';
 import { PRELOAD_FILE } from './wrap.ts';
 
-/** A worker inherits this, whatever its environment is. */
+/** The key of the environment data through which a worker inherits the code, whatever its variables are. */
 const INHERITED = 'dsdebug';
 
-/** Undefined if its core has gone. What a parent has put back is taken out of the program's sight. */
+/**
+ * Undefined if the dsdebug process has gone. A preload that the parent added to a filtered environment is removed
+ * from the variables and options, so that the program does not see it.
+ */
 export function takeSettings(): Preload | undefined {
   const { env, execArgv } = process;
   const home = dirname(PRELOAD_FILE);

@@ -1,4 +1,8 @@
-/** Makes the pipes to a child late, whatever its language. Their steps have the line that started it, and no content. */
+/**
+ * Lets a fault delay reads and writes on the pipes to a child process, in whatever language the child is written.
+ * Each read, write and end is reported with the source line that started the child, and without the bytes. This file
+ * is part of the preload, which dsdebug loads into a Node.js program to report and delay its operations.
+ */
 
 import { Socket } from 'node:net';
 import { ANSWERS } from '../protocol.ts';

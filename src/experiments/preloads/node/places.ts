@@ -1,4 +1,8 @@
-/** Tells from a path whose file it is. */
+/**
+ * Resolves paths and classifies them by the policy that dsdebug sends. A file is shared if operations on it are to be
+ * reported. Code belongs to the user's project, a library, or a tool such as a test runner. The policy's folder rules
+ * start with `+` to include a folder or `-` to exclude it, and the first match wins.
+ */
 
 import { Buffer } from 'node:buffer';
 import fs from 'node:fs';
@@ -28,7 +32,10 @@ export function absolute(name: unknown): string | undefined {
   }
 }
 
-/** Undefined if it was removed. Unlike `process.cwd`, it follows a folder that was renamed. */
+/**
+ * The real working folder, or undefined if it was removed. Unlike `process.cwd`, this follows a folder that was
+ * renamed.
+ */
 export function workingFolder(): string | undefined {
   return realPathOf('.');
 }
@@ -50,7 +57,10 @@ export function isAtHome(): boolean {
   }
 }
 
-/** Returns a function that tells where the present working folder is by then. */
+/**
+ * Returns a function that later gives the path of the folder that is the working folder now, even after a rename if
+ * the program is still in it.
+ */
 export function keepFolder(): () => string {
   const identity = (): number | undefined => statSync('.', { throwIfNoEntry: false })?.ino;
   const [folder = absolute('.') ?? '', before] = [workingFolder(), identity()];
@@ -61,7 +71,7 @@ export function setPolicy(given: Policy): void {
   policy = given;
 }
 
-/** Whether the core wants to hear of this file. */
+/** Whether operations on this file are to be reported. */
 export function isShared(path: string): boolean {
   return ruleOf(path)[0] === '+' && inPackages(path) === undefined;
 }
@@ -76,7 +86,7 @@ function ruleOf(path: string): string {
   return policy.folders.find((rule) => `${path}/`.startsWith(rule.slice(1))) ?? '+/';
 }
 
-/** The rest of a path after the last folder of packages in it. */
+/** The rest of a path after its last package folder, such as `node_modules`. Undefined if there is none. */
 function inPackages(path: string): string | undefined {
   const rest = `${path}/`.slice(ruleOf(path).length - 2);
   const folder = policy.packages.find((name) => rest.includes(name));

@@ -1,4 +1,8 @@
-/** The preload for Node.js. It only reports and waits: see `../protocol.ts`. */
+/**
+ * The entry point of the preload for Node.js: the script that dsdebug loads into a program before the program's own
+ * code. It wraps files, sockets, timers and more, reports each operation to the core (the dsdebug process), and waits
+ * for the answer. The core makes all decisions; see `../protocol.ts`.
+ */
 
 import { syncBuiltinESMExports } from 'node:module';
 import { isInternalThread, threadId } from 'node:worker_threads';
@@ -31,7 +35,7 @@ function start(preload: Preload): void {
   keepInWorkers(preload);
   whenLoaded('child_process', (exports) => {
     keepInPrograms(exports, preload);
-    // It goes in front, and so reports a start as the program has asked for it.
+    // `watchPrograms` wraps the wrappers above, and so reports a command as the program gave it.
     watchPrograms(exports);
     watchPipes(exports);
   });

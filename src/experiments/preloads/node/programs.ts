@@ -1,4 +1,8 @@
-/** Reports the programs that are started with `node:child_process`. */
+/**
+ * Reports the start and end of each program that is run with `node:child_process`. A fault can hold (delay) either,
+ * or cut it, which makes it fail with an I/O error. This file is part of the preload, which dsdebug loads into a
+ * Node.js program to report and delay its operations.
+ */
 
 import { getSystemErrorName } from 'node:util';
 import { ANSWERS, type Answer, type ReportOf } from '../protocol.ts';
@@ -84,7 +88,7 @@ const spawn: Interceptor = (real, child, args) => {
       apply(onexit, self, isCut || answer === ANSWERS.cut ? failure : given);
     const answer = askOrWait({ type: 'done', call, outcome }, deliver);
     if (answer !== ANSWERS.wait) return deliver(answer);
-    // Its id may be another process's by now.
+    // While the exit is held, `kill` does nothing, since the child's id may be another process's by now.
     return wrap(handle, 'kill', () => 0);
   });
   return result;

@@ -1,4 +1,7 @@
-/** Names the test file that this thread is running. */
+/**
+ * Finds the test file that this thread is running under Vitest, Jest, Mocha, AVA or `node:test`, so that reported
+ * operations can be attributed to it.
+ */
 
 import { isMainThread, workerData } from 'node:worker_threads';
 import type { Origin } from '../protocol.ts';
@@ -19,7 +22,7 @@ let isJestCommand = false;
 /** Set if this thread runs a single file. */
 let ownTest: Origin['test'];
 let mocha: object | undefined;
-/** The context that was made last, and the last one in which a runner has put its state. */
+/** The newest `vm` context, and the last context in which a runner has put its state. */
 let newest: WeakRef<object> | undefined;
 let sandbox: WeakRef<object> | undefined;
 
@@ -58,7 +61,10 @@ export function runningTest(): Origin['test'] {
   return typeof ofMocha === 'string' ? { runner: 'mocha', name: ofMocha } : ownTest;
 }
 
-/** `node:test` prints nothing when its last test ends, so the core could not tell a leak from a slow test. */
+/**
+ * Reports whether tests are running. `node:test` prints nothing when its last test ends, so dsdebug could not
+ * otherwise tell a leak from a slow test.
+ */
 function reportRunningTests(): void {
   const { subscribe } = builtin('node:diagnostics_channel');
   let running = 0;

@@ -1,4 +1,8 @@
-/** The writing side of a socket or a pipe, whose bytes and whose end can be late. */
+/**
+ * The writing side of a socket or a pipe, whose writes and end a fault can delay. Each is reported to dsdebug, which
+ * answers `go`, `wait` (hold it) or `cut` (reset the connection). Held writes queue in order as parcels in the
+ * outbox.
+ */
 
 import { Buffer } from 'node:buffer';
 import type { Socket } from 'node:net';
@@ -16,7 +20,7 @@ interface Sender {
   write(real: Callable, args: unknown[], asking: Asking): unknown;
   end(real: Callable, args: unknown[]): unknown;
   destroy(real: Callable, args: unknown[]): unknown;
-  /** Asks for the end of a socket that is being destroyed. Otherwise `destroy` does. */
+  /** Reports the end of a socket that is being destroyed, for a caller that needs this done before `destroy`. */
   close(): void;
   /** Destroys the socket. Without a cause its connection is reset. */
   fail(syscall: string, cause?: Error): Error;
@@ -26,15 +30,16 @@ export const NO_BYTES = Buffer.alloc(0);
 
 /** @param askToEnd is used once, before the other side is told that no more will come */
 export function newSender(socket: Socket, askToEnd: Asking): Sender {
-  /** The socket, or what keeps its connection after it was destroyed. */
+  /** The socket or, after it was destroyed, the copy from `detach` that keeps its connection. */
   let carrier = socket;
   let hasEnded = false;
   const outbox = newOutbox(
     (bytes, done) => {
       if (bytes.length === 0) return done();
-      // The idle time has counted since the program wrote.
+      // This write must not restart the idle timeout, which has run since the program wrote.
       const timeless: Socket = Object.create(carrier, { _unrefTimer: { value() {} } });
-      // A slow network would have taken these bytes, and its reset is not read once the other side has ended.
+      // An error after the peer has ended is ignored: a slow network would have taken these bytes, and the reset
+      // would never be read.
       const written: Done = (error) => done(socket.readableEnded && socket.remotePort ? undefined : error);
       apply(Object.getPrototypeOf(socket)._writeGeneric, timeless, [false, bytes, 'buffer', written]);
     },
@@ -51,7 +56,7 @@ export function newSender(socket: Socket, askToEnd: Asking): Sender {
     return error;
   }
 
-  /** An end that waits is a parcel without bytes. */
+  /** Reports the end of the stream, and returns whether it is held. A held end is a parcel without bytes. */
   function holdsEnd(): boolean {
     if (hasEnded || !field(socket, '_handle')) return false;
     hasEnded = true;
@@ -81,7 +86,7 @@ export function newSender(socket: Socket, askToEnd: Asking): Sender {
       if (outbox.isEmpty() && answer === ANSWERS.go) return apply(real, socket, args);
       const done = args[3] as Done;
       if (outbox.isEmpty() && answer === ANSWERS.cut) return done(fail('write'));
-      // It is a copy, since the program may fill its buffer again.
+      // The bytes are copied, since the program may fill its buffer again.
       const parcel = { bytes: Buffer.concat(chunksOf(args)), answer };
       // Node.js keeps a write here until the connection is made.
       Object.assign(socket, { _pendingData: null, _pendingEncoding: '' });
@@ -94,7 +99,7 @@ export function newSender(socket: Socket, askToEnd: Asking): Sender {
     },
 
     end(real, args) {
-      // Node.js calls it again once the connection is made.
+      // Node.js calls `_final` again once the connection is made.
       if (socket.connecting) return apply(real, socket, args);
       const [done, written] = [args[0] as Done, outbox.receipt()];
       if (!holdsEnd()) return written((error) => (error ? done(error) : apply(real, carrier, args)));

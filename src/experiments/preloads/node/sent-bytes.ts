@@ -1,4 +1,8 @@
-/** Reports the bytes of one write to a socket. */
+/**
+ * Reports the bytes of one write to a socket to dsdebug, whose answer says whether they are sent, held (`wait`) or
+ * lost with the connection (`cut`). A link is the number of the connection, and the origin is the source line that
+ * wrote.
+ */
 
 import { Buffer } from 'node:buffer';
 import { ANSWERS, type Answer, type Origin } from '../protocol.ts';
@@ -15,7 +19,10 @@ export function chunksOf([isList, data, encoding]: unknown[]): Buffer[] {
   );
 }
 
-/** A large write takes several reports, but has one answer: it waits for the last piece, and is cut if any is. */
+/**
+ * A large write takes several reports, but has one answer: the write waits until all pieces are answered, and is cut
+ * if any piece is.
+ */
 export function reportBytes(
   link: number,
   chunks: readonly Buffer[],

@@ -1,4 +1,7 @@
-/** Makes a test runner take one share of its files. */
+/**
+ * Makes a test runner run only one shard of its test files, such as `2/4`, so that a suite can be divided among runs.
+ * The shard comes in a variable, and this code runs inside the runner's process.
+ */
 
 import { relative } from 'node:path';
 import { isMainThread } from 'node:worker_threads';
@@ -9,7 +12,7 @@ const { env, argv, execArgv } = process;
 const shard = env[SHARD_VARIABLE];
 const folder = shard && process.cwd();
 
-/** Node.js has read its options before any preload runs, so it starts anew with one more. */
+/** Restarts `node --test` with `--test-shard`, since Node.js has read its options before any preload runs. */
 export function restartForShard(): void {
   if (shard === undefined || !isMainThread || !execArgv.includes('--test')) return;
   delete env[SHARD_VARIABLE];
@@ -29,7 +32,10 @@ export function addShardOption(): void {
   argv.splice(argv.includes('--') ? argv.indexOf('--') : argv.length, 0, ...added);
 }
 
-/** Mocha has no such option. A worker of `--parallel` sees one file at a time, so a file's name alone decides. */
+/**
+ * Removes the tests of other shards, since Mocha has no option for that. A worker of `--parallel` sees one file at a
+ * time, so a hash of the file's name decides.
+ */
 export function pruneMochaSuite(root: unknown): void {
   if (shard === undefined || folder === undefined) return;
   const [index = 1, count = 1] = shard.split('/').map(Number);

@@ -1,4 +1,8 @@
-/** The two sockets of this thread to the core. */
+/**
+ * Connects this thread to the core, the dsdebug process that decides on faults, by two Unix sockets. The gate is
+ * blocking: the thread writes a report and reads a one-byte answer. The bell is asynchronous, and brings the final
+ * answers for operations that were told to `wait`.
+ */
 
 import { Buffer } from 'node:buffer';
 import fs from 'node:fs';
@@ -31,10 +35,10 @@ let gatePath = '';
 let gate: Line | undefined;
 let bell: Line | undefined;
 let hello: Report | undefined;
-/** The last gate that was greeted, and the attempts to replace it. */
+/** The last gate socket on which `hello` was sent, followed by the attempts to replace it. */
 const gates: Socket[] = [];
 
-/** It throws if nobody listens. */
+/** @throws if nobody listens at the path */
 export function connectCore(path: string): Core {
   gatePath = path;
   dialGate();
@@ -44,7 +48,7 @@ export function connectCore(path: string): Core {
       if (byte[0] === 0 || gates.length > 1) replaceGate();
       return exchange(report);
     },
-    // The bell stands in for the operations, which would keep the process alive.
+    // The bell keeps the process alive in place of the held operations.
     keepAlive(isWaiting) {
       if (isWaiting) bell ??= openBell();
       bell?.socket[isWaiting ? 'ref' : 'unref']();
@@ -59,7 +63,7 @@ export function connectCore(path: string): Core {
 }
 
 function dialGate(): void {
-  // The event loop must never read from it.
+  // The socket is paused, because the event loop must never read an answer.
   const socket = new Socket().pause();
   gates.push(socket);
   const line = dial(socket);
@@ -67,7 +71,7 @@ function dialGate(): void {
   gate = line;
 }
 
-/** It throws if the core has gone. */
+/** Asks a question whose answer is a line of JSON. @throws if the core has gone */
 export function inquire(question: Question): unknown {
   const [fd, chunk] = [gate?.fd ?? -1, Buffer.alloc(2 ** 14)];
   let answer = Buffer.alloc(0);
@@ -89,8 +93,9 @@ function exchange(report: Report): Answer {
 }
 
 /**
- * The old socket may have half a report, or an answer that nobody has read. It stays open until the new one is greeted,
- * so that the core does not take the process for gone. This too can be interrupted anywhere, and then begins again.
+ * Replaces the gate after an interrupted exchange, which may have left half a report or an unread answer. The old
+ * socket stays open until `hello` is sent on the new one, so that the core does not take the process for gone. If
+ * this function is interrupted too, the next exchange calls it again.
  */
 function replaceGate(): void {
   const closeAllBut = (kept: Socket | undefined): void => {

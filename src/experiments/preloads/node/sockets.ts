@@ -1,4 +1,8 @@
-/** Finds the sockets that a program opens, and the servers that it starts. */
+/**
+ * Finds the client sockets that a program opens, and makes each a link, whose bytes are reported and can be delayed
+ * (`link.ts`). Also reports the addresses on which the program listens. This file is part of the preload, which
+ * dsdebug loads into a Node.js program to report and delay its operations.
+ */
 
 import { Server, Socket } from 'node:net';
 import { whenLoaded } from './builtins.ts';
@@ -33,7 +37,7 @@ export function watchSockets(): void {
       ask({ type: 'listen', address: { host: bound.address, port: bound.port } });
   });
   whenLoaded('http2', watchHttp2);
-  // TLS may take over a socket that is already open. What follows in the clear is a new link.
+  // TLS may take over a socket that is already open. The decrypted traffic from then on is a new link.
   whenLoaded('tls', (tls) =>
     after(field(field(tls, 'TLSSocket'), 'prototype'), '_init', (_result, secure, [plain]) => {
       const link = linkOf(field(plain, 'stream')) ?? linkOf(plain);

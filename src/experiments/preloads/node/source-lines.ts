@@ -1,4 +1,7 @@
-/** Turns a frame of the project's code into a line of its source. It gives none rather than a wrong one. */
+/**
+ * Turns a stack frame into `file:line` in the original source, through the source maps of Node.js or of a test
+ * runner. If the line cannot be known for sure, the result is undefined.
+ */
 
 import fs from 'node:fs';
 import { findSourceMap, SourceMap, type SourceMapPayload } from 'node:module';
@@ -77,7 +80,10 @@ function isVerbatim(file: string, callSite: NodeJS.CallSite): boolean {
   return verbatim.get(key) === true;
 }
 
-/** Other compilers of TypeScript bring source maps or a formatter of their own. */
+/**
+ * Whether Node.js itself has stripped the file's types. Other TypeScript compilers bring source maps or their own
+ * stack formatter.
+ */
 function isStripped(file: string): boolean {
   return (
     /\.[cm]?ts$/.test(file) &&
@@ -88,7 +94,7 @@ function isStripped(file: string): boolean {
   );
 }
 
-/** The program's, as opposed to that of Node.js. */
+/** The `Error.prepareStackTrace` that the program has installed, if any. */
 function ownFormatter(): Callable | undefined {
   const format: unknown = RealError.prepareStackTrace;
   return isCallable(format) && format.name !== 'ErrorPrepareStackTrace' ? format : undefined;

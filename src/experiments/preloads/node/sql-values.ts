@@ -1,4 +1,4 @@
-/** Words the values that go into a statement and come out of it. */
+/** Describes an SQLite statement for a report: its parameters as text, and its rows as a size and a hash. */
 
 import { digest } from './outcomes.ts';
 import { isObject } from './wrap.ts';
@@ -7,7 +7,10 @@ const MAX_PARAMETER_LENGTH = 1000;
 const NAMED_PARAMETER = /[:@$](\w+)/g;
 const { stringify } = JSON;
 
-/** Of an object, only the properties that the statement names are given, in its order. No getter is run. */
+/**
+ * The parameters as text. Of an object, only the properties that the statement names are given, in the statement's
+ * order. No getter is run.
+ */
 export function parametersOf(sql: string, values: readonly unknown[]): string[] {
   return values.flat().flatMap((value) => {
     if (!isObject(value) || ArrayBuffer.isView(value)) return word(value);

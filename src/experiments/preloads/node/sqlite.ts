@@ -1,4 +1,8 @@
-/** Reports the statements of `node:sqlite` and better-sqlite3, whose native classes are much alike. */
+/**
+ * Reports the statements of `node:sqlite` and better-sqlite3, whose native classes are much alike. A fault can delay
+ * a statement, or cut it, which makes it fail with an I/O error. This file is part of the preload, which dsdebug
+ * loads into a Node.js program to report and delay its operations.
+ */
 
 import { whenLoaded } from './builtins.ts';
 import { findCaller, originOf } from './callers.ts';
@@ -11,7 +15,7 @@ import { keepDatabaseFolder } from './stragglers.ts';
 import { after, apply, field, isCallable, isObject } from './wrap.ts';
 
 interface Driver {
-  /** Empty for a database in memory. */
+  /** The path of a database's file. Empty for a database in memory. */
   pathOf(database: object): string;
   ioError(): Error;
 }
@@ -24,7 +28,9 @@ interface Query {
 }
 
 const READERS = ['get', 'all', 'run'];
-/** The results of SQLite that races are about. `node:sqlite` has one code for all. */
+/**
+ * Names for the SQLite result codes that matter in races, since `node:sqlite` gives all its errors the same `code`.
+ */
 const CODES: Readonly<Record<number, string>> = {
   5: 'SQLITE_BUSY',
   6: 'SQLITE_LOCKED',
@@ -33,10 +39,10 @@ const CODES: Readonly<Record<number, string>> = {
 };
 
 const connections = new WeakMap<object, { connection: number; database: string }>();
-/** For statements, stores of tagged statements, and iterators that have not begun. */
+/** The query of each statement, store of tagged statements, and iterator that has not begun. */
 const queries = new WeakMap<object, Query>();
 const watched = new WeakSet<object>();
-/** By the prototypes of their statements. */
+/** The drivers, by the prototypes of their statements. */
 const drivers = new Map<object, Driver>();
 
 export function watchSqlite(): void {
@@ -97,7 +103,10 @@ export function watchEarlierStatements(): void {
   for (const prototype of drivers.keys()) once(prototype, watchStatements);
 }
 
-/** A statement of `node:sqlite` does not tell its database. */
+/**
+ * The query of a statement from before the watch. A statement of `node:sqlite` does not tell its database, so it
+ * stands in for that.
+ */
 function earlierQueryOf(statement: object): Query | undefined {
   const driver = drivers.get(Object.getPrototypeOf(statement));
   const sql = field(statement, 'source') ?? field(statement, 'sourceSQL');
@@ -170,7 +179,7 @@ function describe({ driver, database, sql, values }: Query, method: string): Cal
     },
     succeeded(result) {
       if (method === 'get' || method === 'all') return outcomeOfRows(result);
-      // After another kind of statement, the count is that of an earlier one.
+      // After other kinds of statement, `changes` is left over from an earlier statement.
       const isChange = method === 'run' && /\b(?:insert|update|delete|replace)\b/i.test(sql);
       return isChange ? `${field(result, 'changes')} changed` : 'ok';
     },

@@ -1,5 +1,6 @@
 /**
- * Keeps the work that follows a held operation out of the project.
+ * Keeps the work that follows a held (delayed) operation in its original working folder, so that it cannot damage
+ * the project.
  *
  * A test in a temporary folder starts `await readFile('a'); await writeFile('a')`, and changes back to the project
  * while the read is held. Without the hold the write would have gone to the temporary folder, so it still does.
@@ -13,15 +14,18 @@ import { isAtHome, workingFolder } from './places.ts';
 import { onUndo, replace } from './undo.ts';
 import { after, apply, field, isCallable, isObject, rethrow, wrap } from './wrap.ts';
 
-/** What happens once. A socket or an interval may go on to serve other work. */
+/** The asynchronous resources that fire once. A socket or an interval may go on to serve other work. */
 const STEP = /^(?:FSREQ|FILEHANDLECLOSEREQ|Timeout|Immediate|TickObject|Microtask|PROMISE)/;
 
 const { setImmediate } = timers;
 /** The timers, requests and promises that go back to a held operation, each with the working folder of that time. */
 let folders = new WeakMap<object, string>();
-/** The promises that other work has made in the project's folder. Whoever waits with one of them knows where it is. */
+/**
+ * The promises that other work has made in the project's folder. Code that continues from such a promise expects that
+ * folder.
+ */
 const ofProject = new WeakSet<object>();
-/** The folder of the current turn of the event loop. */
+/** The folder that the current turn of the event loop belongs in, if the turn follows a held operation. */
 let left: string | undefined;
 let isFollowing = false;
 
@@ -44,11 +48,11 @@ function startFollowing(): void {
     },
   }).enable();
   onUndo(process, () => hook.disable());
-  // `path.resolve` asks it.
+  // `path.resolve` calls `process.cwd`.
   wrap(process, 'cwd', (real, self, args) => leftFolder() ?? apply(real, self, args));
 }
 
-/** Work that changes the folder itself was waited for, and means what it says. */
+/** Stops redirecting once delayed work calls `chdir` itself: the program has evidently waited for that work. */
 export function watchFolderChanges(): void {
   after(process, 'chdir', () => {
     if (left !== undefined) folders = new WeakMap();
@@ -56,7 +60,10 @@ export function watchFolderChanges(): void {
   });
 }
 
-/** The folder in which the current turn would have run if nothing had been held, if that is another. */
+/**
+ * The folder in which the current turn would have run if nothing had been held, if the program has since returned to
+ * the project's folder.
+ */
 export function leftFolder(): string | undefined {
   return left !== undefined && isAtHome() ? left : undefined;
 }
@@ -69,7 +76,7 @@ export function withLeftFolder(options: object): object {
     : options;
 }
 
-/** Makes a class of databases open its file in the folder that it would have had. */
+/** Makes a database class open a relative path in `leftFolder`, if there is one. */
 export function keepDatabaseFolder(exports: unknown, name: string): void {
   const real = field(exports, name);
   if (!isObject(exports) || !isCallable(real)) return;
@@ -89,10 +96,13 @@ export function keepDatabaseFolder(exports: unknown, name: string): void {
   replace(real.prototype, 'constructor', value);
 }
 
-/** To be called when a hold begins. What it returns is to be called in the turn in which the operation goes on. */
+/**
+ * To be called when a hold begins. The returned function is to be called in the turn in which the operation resumes.
+ */
 export function followHold(): () => void {
   let folder = leftFolder();
-  // A change in this very turn comes before the operation ends, also without a hold.
+  // The folder is read after this turn, since a `chdir` in this turn would precede the operation's end even without a
+  // hold.
   setImmediate(() => {
     if (isAtHome()) return;
     folder = workingFolder();

@@ -1,4 +1,7 @@
-/** Tells whose work is running, where several operations share one thread. Each is reported as a thread of its own. */
+/**
+ * Tracks which operation of a race is running, since both share one thread. A task is an operation's number, which
+ * follows its asynchronous calls. Each task is reported as a thread of its own.
+ */
 
 import type { AsyncLocalStorage } from 'node:async_hooks';
 
@@ -8,7 +11,7 @@ export function setTasks(given: typeof tasks): void {
   tasks = given;
 }
 
-/** Undefined in a preload, and for work that belongs to no operation. */
+/** Undefined outside a race in this thread, and for work that belongs to no operation. */
 export function currentTask(): number | undefined {
   return tasks?.getStore();
 }

@@ -1,4 +1,8 @@
-/** Stalls the thread after it has armed a timer. No timer is moved, so they keep their order. */
+/**
+ * Lets a fault stall (block) the thread right after the program has set a timer, so that the timer is due earlier
+ * relative to other work. No timer is moved, so timers keep their order. This file is part of the preload, which
+ * dsdebug loads into a Node.js program to report and delay its operations.
+ */
 
 import timers from 'node:timers';
 import { whenLoaded } from './builtins.ts';
@@ -41,7 +45,7 @@ function watchTicks(timer: unknown, delay: unknown, caller: Caller): void {
   after(timer, '_onTimeout', () => field(timer, '_destroyed') || stall(tick, earlier));
 }
 
-/** This interval is armed when its first value is asked for. */
+/** The interval of `timers/promises` starts when its first value is asked for. */
 function watchIterators(exports: unknown): void {
   const stallAt = stallAtCalls('timer', 'setInterval');
   after(exports, 'setInterval', (iterator, _self, [ms]) => {

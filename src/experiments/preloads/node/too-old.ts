@@ -1,4 +1,7 @@
-/** Runs in place of the preload in a Node.js that lacks what it needs, and leaves a note: see `../unseen-programs.ts`. */
+/**
+ * Runs in place of dsdebug's preload script in a Node.js that is too old for it. It leaves a note, so that the user
+ * can be told that this program was not watched; see `../unseen-programs.ts`.
+ */
 
 import { writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';

@@ -1,4 +1,7 @@
-/** Gives what a held operation creates the mode that it would have had, if the program changes its umask meanwhile. */
+/**
+ * If the program changes its umask while a fault holds (delays) a file operation, gives the files and folders that
+ * the operation creates the mode that they would have had without the delay.
+ */
 
 import fs from 'node:fs';
 import { dirname } from 'node:path';
@@ -18,7 +21,8 @@ export function watchUmask(): void {
 }
 
 /**
- * To be called when a hold begins. What it returns is to be called before the work, and what that returns after it.
+ * To be called when a hold begins. Call the returned function with the path before the work, and its result after
+ * the work.
  * @param options the argument that is the mode, or has it
  */
 export function keepUmask(name: string, options: unknown): (path: string) => () => void {

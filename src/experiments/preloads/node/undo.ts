@@ -1,10 +1,13 @@
-/** Takes back what was changed in the runtime, where the watch ends before its thread does. */
+/**
+ * Records the patches made to Node.js and its objects, and takes them back. This is for `race`, which watches a
+ * test's own thread only for a while.
+ */
 
-/** Undefined in a preload, which stays. */
+/** Undefined when nothing is recorded, as in a program that is watched for its whole life. */
 let steps: Set<Undo> | undefined;
 
 interface Undo {
-  /** A socket or a handle that is collected needs nothing. */
+  /** The patched object. It is held weakly, since a collected socket or handle needs no undoing. */
   readonly owner: WeakRef<object>;
   run(owner: object): void;
 }
@@ -18,7 +21,7 @@ export function onUndo<Owner extends object>(owner: Owner, run: (owner: Owner) =
   steps?.add({ owner: new WeakRef(owner), run: run as Undo['run'] });
 }
 
-/** For an object that cannot work without its changes any more. */
+/** Exempts an object from the undoing, because it can no longer work without its patches. */
 export function keepChanges(owner: object): void {
   for (const step of steps ?? []) if (step.owner.deref() === owner) steps?.delete(step);
 }
@@ -31,7 +34,10 @@ export function undoChanges(): void {
   steps = undefined;
 }
 
-/** Sets a property. If the program has replaced it in turn by the time of the undoing, its value stays. */
+/**
+ * Sets a property, and records how to undo that. If the program later replaces the property too, the program's value
+ * stays.
+ */
 export function replace(owner: object, name: PropertyKey, value: object): void {
   const before = Reflect.getOwnPropertyDescriptor(owner, name);
   Reflect.defineProperty(owner, name, { value, writable: true, ...(!before && { configurable: true }) });

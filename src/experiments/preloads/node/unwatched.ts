@@ -1,11 +1,17 @@
-/** Keeps the steps of a reported call, and the work of the preload itself, from being reported. */
+/**
+ * Suspends the reporting of operations while dsdebug's own code runs in the watched program, and inside a call that
+ * was already reported.
+ */
 
 import { captureStack } from './call-sites.ts';
 import { isOpen } from './gate.ts';
 
 const FRAMES = 40;
 
-/** It can be stale, because the timeout of `vm` skips every `finally`. So the stack has the last word. */
+/**
+ * Whether `unwatched` may be running. A `vm` timeout skips every `finally` and can leave this set, so the stack is
+ * checked too.
+ */
 let mayBeInside = false;
 
 export function isWatching(): boolean {

@@ -1,4 +1,7 @@
-/** Puts a function in front of another, so that the program can hardly tell. */
+/**
+ * Helpers that intercept a function so that the program can hardly tell, and that read values of unknown type. This
+ * file is part of the preload, which dsdebug loads into a Node.js program to report and delay its operations.
+ */
 
 import { replace } from './undo.ts';
 
@@ -6,13 +9,13 @@ export type Callable = (this: unknown, ...args: unknown[]) => unknown;
 export type Interceptor = (real: Callable, self: unknown, args: unknown[]) => unknown;
 
 export const { apply } = Reflect;
-/** The bundle, as stack frames name it. */
+/** The path of the preload's bundle, as stack frames name it. */
 export const PRELOAD_FILE = __filename;
 
 const RealError = Error;
 const FRAME = '    at ';
 
-/** A proxy keeps the name, the arity and the properties of the function. A method that is missing stays so. */
+/** Replaces a method with a proxy, which keeps its name, arity and properties. A missing method stays missing. */
 export function wrap(owner: unknown, name: PropertyKey, intercept: Interceptor): void {
   const real = field(owner, name);
   if (isObject(owner) && isCallable(real)) replace(owner, name, new Proxy(real, { apply: intercept }));

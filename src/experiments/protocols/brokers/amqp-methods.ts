@@ -1,4 +1,7 @@
-/** The methods of AMQP 0-9-1 with RabbitMQ's extensions, and how their arguments are laid out. */
+/**
+ * The methods (commands) of AMQP 0-9-1 with RabbitMQ's extensions: the layout of their arguments, which method
+ * answers which, and whether each reads or writes.
+ */
 
 import { REDACTED } from '#common/safety/secrets/redaction';
 import type { Meaning } from '../../events/meaning.ts';
@@ -11,8 +14,9 @@ const CLOSE = 'code:2 text';
 const EXCHANGE_BIND = '_:2 destination exchange routing-key nowait:bit _:table';
 
 /**
- * By class and method: the name, then the arguments as far as they matter. An argument is a short string, unless its
- * type or its size in bytes follows. `_` is reserved or tells nothing. Nothing is shown from `login` on.
+ * By class id and method id: the name, then the arguments as far as they matter. An argument is a short string,
+ * unless its type or its size in bytes follows a colon. `_` is an argument without a useful name. Nothing is shown
+ * from a `login` argument on.
  */
 const LAYOUTS: Readonly<Record<number, Readonly<Record<number, string>>>> = {
   10: {
@@ -103,7 +107,10 @@ const METHODS = new Map(
   ),
 );
 const NAMES = new Set(METHODS.values().map(({ name }) => name));
-/** These arguments have their place in the words, or none. The others follow as details. */
+/**
+ * `amqp-session.ts` shows these arguments at fixed places in a message's text, or not at all. The others follow as
+ * details.
+ */
 const PLACED = new Set('_ queue destination exchange routing-key consumer code text redelivered'.split(' '));
 const CHORE = /^(?:connection|channel|access|confirm)\.|^basic\.qos|^tx\.select/;
 
@@ -135,7 +142,10 @@ export function readMethod(cursor: Cursor): Method {
   if (!layout) throw new Error('Not a method of AMQP 0-9-1');
   const method: Method = { name: layout.name, texts: {}, numbers: {}, details: [] };
   const { texts, numbers, details } = method;
-  /** Adjacent bits share a byte. A 1 above them marks where it is used up. */
+  /**
+   * Adjacent bit arguments share a byte. A marker bit is set above the byte, so the value 1 means that the byte is
+   * used up.
+   */
   let bits = 1;
   for (const [field = '', type] of layout.fields) {
     let detail = '';
@@ -158,7 +168,7 @@ export function readMethod(cursor: Cursor): Method {
   return method;
 }
 
-/** Whether a client waits for the server's answer to it. */
+/** Whether a client waits for the server's answer to a method. */
 export function isSynchronous({ name, numbers }: Method): boolean {
   return isLoginStep(name) || (NAMES.has(`${name}-ok`) && !numbers.nowait);
 }

@@ -1,4 +1,8 @@
-/** Words the methods of an AMQP connection, and follows its channels: calls, confirms, consumers and deliveries. */
+/**
+ * Turns the methods (commands) of an AMQP connection into messages, and pairs replies with requests. For that it
+ * follows each channel's calls, publisher confirms, consumers and deliveries, in maps of bounded size called ledgers.
+ * The words of a message are its printable text on one line, which logs show and by which faults select it.
+ */
 
 import { type Decode, meaningOfChore } from '../../events/meaning.ts';
 import type { Message, Side } from '../dissector.ts';
@@ -11,10 +15,11 @@ import { Allowance, Ledger } from './ledger.ts';
 
 const MAX_CHANNELS = 8192;
 const MAX_KEYS_OF_TRANSACTION = 10;
+/** Reply codes from 300 on are errors. A normal close has 200. */
 const FIRST_ERROR_CODE = 300;
 const SETTLEMENTS = new Set(['basic.ack', 'basic.nack', 'basic.reject']);
 
-/** Where deliveries come from. */
+/** The queue that deliveries come from, and whether the client must acknowledge them. */
 interface Source {
   readonly queue: string;
   readonly isAcknowledged: boolean;
@@ -43,7 +48,7 @@ class Channel {
   /** An empty name stands for the queue that was declared last. */
   lastQueue = '';
   transaction: Set<string> | undefined;
-  /** The server has closed it, and ignores what was already on its way. */
+  /** Set once the server has closed the channel, and ignores requests that were already on their way. */
   isClosed = false;
 
   constructor(allowance: Allowance) {
@@ -62,7 +67,10 @@ class Channel {
   }
 }
 
-/** What an ack or a nack is about. With `multiple` that is all up to its tag, and 0 stands for all. */
+/**
+ * Removes and returns the entries that an ack or a nack settles. With `multiple` these are all up to its tag, and the
+ * tag 0 stands for all.
+ */
 function settle<Value>(ledger: Ledger<number, Value>, { numbers: { tag = 0, multiple } }: Method): Value[] {
   if (multiple) return ledger.takeWhile((key) => tag === 0 || key <= tag);
   const value = ledger.take(tag);
@@ -74,7 +82,7 @@ function outcomeOf({ name, numbers: { code = 0 } }: Method, side: Side): Message
   return code >= FIRST_ERROR_CODE || (name === 'basic.nack' && side === 'server') ? 'failed' : undefined;
 }
 
-/** @param queues those that it is about, which most methods leave to the state of their channel */
+/** @param queues the queues that the method concerns, which for most methods follow from the channel's state */
 function describe(method: Method, queues: readonly string[], content: string): Description {
   const { name, texts, numbers, details } = method;
   const {
@@ -112,7 +120,7 @@ export class AmqpSession {
     this.#channel(0).calls.set(message, { message, source: { queue: '', isAcknowledged: false } }, '');
   }
 
-  /** @param content the words of its body and its properties */
+  /** @param content the text of the method's body and properties */
   onMethod(input: Input, side: Side, number: number, method: Method, content: string = ''): void {
     if (method.name === 'channel.open') this.#forget(number);
     if (side === 'client') this.#fromClient(input, this.#channel(number), method, content);
@@ -184,7 +192,7 @@ export class AmqpSession {
     // One frame may answer several requests, and is then a reply to each.
     for (const request of requests.length > 0 ? requests : [undefined])
       input.emit(words, { request, outcome, decode });
-    // A client may close by the rules before its publishes are confirmed.
+    // A client may close in an orderly way before its publishes are confirmed, which is no failure.
     if (name.endsWith('.close-ok'))
       for (const request of name === 'channel.close-ok' ? channel.close() : this.#closeAll())
         input.emit(`${name} without an answer`, { request, decode });

@@ -1,4 +1,7 @@
-/** AMQP's field tables with RabbitMQ's types, and the properties of a message. */
+/**
+ * Reads AMQP's field tables, with RabbitMQ's types, and the properties of a message. Both become one line of text
+ * ("words"), in which values named like secrets are masked.
+ */
 
 import { joinWords, wordsOf } from '../words.ts';
 import { oneLine, pairWords } from './broker-words.ts';
@@ -7,7 +10,7 @@ import { Cursor, readAsFarAsKept } from './cursor.ts';
 const MAX_DEPTH = 8;
 const SIGNED_BYTES: Readonly<Record<string, number>> = { b: 1, s: 2, I: 4 };
 const UNSIGNED_BYTES: Readonly<Record<string, number>> = { B: 1, u: 2, i: 4, T: 8 };
-/** In the order of their flags, from the highest bit. */
+/** The names of the properties in the order of their flags, from the highest bit. */
 const PROPERTIES = (
   'content-type content-encoding headers delivery-mode priority correlation-id reply-to expiration message-id ' +
   'timestamp type user-id app-id'

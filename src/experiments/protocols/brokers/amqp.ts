@@ -1,5 +1,6 @@
 /**
- * The frames of AMQP 0-9-1, the protocol of RabbitMQ. A method with its content header and its body is one message.
+ * Splits a connection into the frames of AMQP 0-9-1, the protocol of RabbitMQ. A method (command) with its content
+ * header and body is one message.
  * amqplib's codec is not used: it is not exported, and needs whole frames.
  */
 
@@ -17,9 +18,12 @@ export const AMQP_HEADER_BYTES = 8;
 const HEADER = Buffer.from('AMQP\0\0\x09\x01', 'latin1');
 const FRAME = { method: 1, header: 2, body: 3, heartbeat: 8, end: 0xce };
 const WITH_CONTENT = new Set(['basic.publish', 'basic.return', 'basic.deliver', 'basic.get-ok']);
-/** Clients also name character sets as the encoding. */
+/** The content encodings that are decompressed. Clients also put character sets into that property. */
 const COMPRESSIONS = new Set(['gzip', 'deflate', 'br', 'zstd']);
-/** Channels may take turns with their frames. Once this many messages are open, little is kept of further ones. */
+/**
+ * The frames of several channels may interleave. Once this many `messages` are incomplete, only `keptBytes` are kept
+ * of each further one.
+ */
 const CROWD = { messages: 32, keptBytes: 512 };
 const MAX_OPEN_MESSAGES = 4096;
 

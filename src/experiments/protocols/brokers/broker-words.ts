@@ -1,16 +1,23 @@
-/** What the protocols of message brokers share: names, named values, and the meaning of a message. */
+/**
+ * What the parsers of AMQP, Kafka and MQTT share: showing names and values as text, and the meaning of a message. A
+ * meaning says whether a message reads or writes, and which topics or queues (its keys). Its head is the start of the
+ * text, by which a fault can select the message in another run.
+ */
 
 import { type Decode, type Meaning, withoutDigits } from '../../events/meaning.ts';
 import { namesSecret, veiled } from '../secrets.ts';
 import { joinWords } from '../words.ts';
 
 const MAX_NAMES_IN_HEAD = 3;
-/** Where a name goes on differently in each run: a queue that RabbitMQ has named, a UUID, or a long number. */
+/**
+ * Where the part of a name begins that differs in each run: in a queue that RabbitMQ has named, a UUID, or a long
+ * number.
+ */
 const RANDOM_PART = /(?<=amq\.gen-|amq\.rabbitmq\.reply-to\.).|(?=[a-f]{0,7}\d)[\da-f]{8}/i;
 
 /**
  * @param names the topics, queues or exchanges that follow the verb in the words
- * @param keys what it is about, if not just those
+ * @param keys the data that the message touches, if that differs from `names`
  */
 export function brokerDecoder(
   access: Meaning['access'],

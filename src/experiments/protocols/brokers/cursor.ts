@@ -15,7 +15,7 @@ export class Cursor {
     return this.#bytes.subarray(this.#advance(count), this.#at);
   }
 
-  /** As many of these bytes as there are, since a long packet is kept only in part. */
+  /** Takes up to `count` bytes, since only the start of a long packet is kept. */
   takeUpTo(count: number = Infinity): Buffer {
     return this.take(Math.min(count, this.left));
   }
@@ -24,7 +24,7 @@ export class Cursor {
     return this.#bytes.toString('utf8', this.#advance(count), this.#at);
   }
 
-  /** Of eight bytes, only 53 bits are exact. */
+  /** An unsigned integer of `size` bytes. An integer of eight bytes is exact only up to 53 bits. */
   unsigned(size: number): number {
     const at = this.#advance(size);
     return size === 8 ? Number(this.#bytes.readBigUInt64BE(at)) : this.#bytes.readUIntBE(at, size);
@@ -35,7 +35,10 @@ export class Cursor {
     return size === 8 ? Number(this.#bytes.readBigInt64BE(at)) : this.#bytes.readIntBE(at, size);
   }
 
-  /** Seven bits in each byte, the lowest first. */
+  /**
+   * An integer with seven bits in each byte, the lowest first. Ten bytes, or 70 bits, are enough for any 64-bit
+   * value.
+   */
   varint(): number {
     for (let value = 0, shift = 0; shift < 70; shift += 7) {
       const byte = this.unsigned(1);
@@ -52,7 +55,7 @@ export class Cursor {
   }
 }
 
-/** Runs `read` as far as the bytes go. @returns whether that was to its end */
+/** Runs `read` until it finishes or the kept bytes end. @returns whether it finished */
 export function readAsFarAsKept(read: () => void): boolean {
   try {
     read();

@@ -1,4 +1,7 @@
-/** Reads the body of a request or response of Kafka by its layout. */
+/**
+ * Reads the body of a Kafka request or response by its layout from `kafka-layouts.ts`, and collects its topics,
+ * offsets, records and errors as text. A flexible version of an API has compact lengths and tagged fields.
+ */
 
 import { LRUCache } from 'lru-cache';
 import { REDACTED } from '#common/safety/secrets/redaction';
@@ -22,7 +25,7 @@ export interface Row {
 }
 
 export class Fields {
-  /** Groups, transactions and topics. */
+  /** The groups, transactions and topics that the message names. */
   readonly keys: Set<string> = new Set();
   readonly rows: Row[] = [{ topic: '', words: [] }];
   /** The name of each error, with the first topic that has it. */
@@ -58,7 +61,7 @@ export class Fields {
     }
   }
 
-  /** That of a null is 0. */
+  /** The length of a string or an array, and 0 for a null. */
   #length(size: number): number {
     return Math.max(0, this.#isFlexible ? this.#cursor.varint() - 1 : this.#cursor.signed(size));
   }

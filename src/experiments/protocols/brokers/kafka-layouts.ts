@@ -1,9 +1,9 @@
 /**
  * Where the requests and responses of Kafka's clients have their topics, offsets and errors.
  *
- * A layout lists fields as far as they matter. A number is so many bytes to skip, `s` a string to skip, `[ … ]` an
- * array of structures and `( … )` one of plain values. Other names are those of `kafka-fields.ts`. After `@` come the
- * versions that have the field: `@3-` from 3 on, `@-3` up to 3.
+ * A layout lists fields as far as they matter. A number is a count of bytes to skip, `s` a string to skip, `[ … ]`
+ * an array of structures and `( … )` an array of plain values. `kafka-fields.ts` reads the other names. After `@`
+ * come the versions that have the field: `@3-` from 3 on, `@-3` up to 3.
  */
 
 import type { Meaning } from '../../events/meaning.ts';
@@ -12,7 +12,7 @@ export interface Field {
   readonly type: string;
   readonly from: number;
   readonly to: number;
-  /** Of an array. */
+  /** For an array, the fields of each item. */
   readonly items: Field[];
 }
 
@@ -50,7 +50,7 @@ function api(
   return { access, flexible, latest, request: parse(request), response: parse(response) };
 }
 
-/** A topic has its name before some version, and its id from then on. */
+/** The layout of a topic that is given by name before `version`, and by id from then on. */
 const topicIdFrom = (version: number): string => `topic@-${version - 1} topicId@${version}-`;
 
 const TOPIC = topicIdFrom(13);

@@ -1,6 +1,9 @@
-/** The names that the protocol of Kafka gives to its numbers. */
+/**
+ * The names of Kafka's API keys and error codes, for showing its messages as text. The index in each list is the
+ * number.
+ */
 
-/** By their keys. */
+/** The names of the APIs, by their keys. */
 export const API_NAMES: readonly string[] = `
   Produce Fetch ListOffsets Metadata LeaderAndIsr StopReplica UpdateMetadata ControlledShutdown
   OffsetCommit OffsetFetch FindCoordinator JoinGroup Heartbeat LeaveGroup SyncGroup DescribeGroups

@@ -1,4 +1,6 @@
-/** The keys and values in Kafka's batches of records. Headers are left out. */
+/**
+ * Shows the keys and values in Kafka's record batches as one line of text, with secrets masked. Headers are left out.
+ */
 
 import { gunzipSync, zstdDecompressSync } from 'node:zlib';
 import { REDACTED } from '#common/safety/secrets/redaction';
@@ -15,9 +17,9 @@ const DECOMPRESSORS = new Map<string, Parameters<typeof decompressStart>[1]>([
 ]);
 const FORMAT = 2;
 const IS_CONTROL = 0x20;
-/** From the attributes of a batch to its records: offsets, times, the producer, and the count. */
+/** The bytes between the attributes of a batch and its records: offsets, times, the producer, and the count. */
 const BATCH_FIELD_BYTES = 38;
-/** What one decompression counts for at least, so that a message has few of them. */
+/** Each decompression uses up at least this much of a message's limit, which bounds the number of decompressions. */
 const DECOMPRESSION_BYTES = 4096;
 
 function readBytes(cursor: Cursor): Buffer | undefined {

@@ -1,4 +1,8 @@
-/** Kafka's requests and responses, paired by correlation id. Of an API without a layout, only the name is shown. */
+/**
+ * Parses Kafka's requests and responses, and pairs them by correlation id. For an API without a layout in
+ * `kafka-layouts.ts`, only the name is shown. An error in a response is `rejected` if clients handle it routinely,
+ * and otherwise `failed`.
+ */
 
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { meaningOfChore } from '../../events/meaning.ts';
@@ -12,26 +16,29 @@ import { APIS, type Api } from './kafka-layouts.ts';
 import { API_NAMES } from './kafka-names.ts';
 import { Allowance, Ledger } from './ledger.ts';
 
-/** The key, the version, the correlation id and the length of the client's id. */
+/** The size of a request's fixed header: API key, version, correlation id, and the length of the client's id. */
 const HEADER_BYTES = 10;
 const MAX_API_KEY = 127;
 const MAX_VERSION = 31;
 const MAX_SESSION_KEYS = 100;
-/** Steps of joining a group and of agreeing on versions, which every client takes. */
+/** Errors that are normal steps of joining a group or agreeing on versions. */
 const STEP =
   /^(?:JoinGroup MEMBER_ID_REQUIRED|ApiVersions UNSUPPORTED_VERSION|(?:Heartbeat|SyncGroup) REBALANCE_IN_PROGRESS)$/;
-/** A client looks for a topic that is yet to be made, or leaves a group that has dropped it. */
+/**
+ * Errors that count as rejections: a client looks for a topic that is yet to be made, or leaves a group that has
+ * dropped it.
+ */
 const ABSENCE = /^(?:Metadata UNKNOWN_TOPIC|LeaveGroup UNKNOWN_MEMBER_ID)/;
-/** A client then waits, asks another broker, or uses what exists. */
+/** Errors that count as rejections, because a client then waits, asks another broker, or uses what exists. */
 const RETRIES = new Set(
   `COORDINATOR_LOAD_IN_PROGRESS COORDINATOR_NOT_AVAILABLE NOT_COORDINATOR NOT_CONTROLLER NOT_LEADER_OR_FOLLOWER
   LEADER_NOT_AVAILABLE REPLICA_NOT_AVAILABLE FENCED_LEADER_EPOCH UNKNOWN_LEADER_EPOCH REBALANCE_IN_PROGRESS
   CONCURRENT_TRANSACTIONS UNSTABLE_OFFSET_COMMIT OFFSET_OUT_OF_RANGE FETCH_SESSION_ID_NOT_FOUND
   INVALID_FETCH_SESSION_EPOCH TOPIC_ALREADY_EXISTS STALE_MEMBER_EPOCH REBOOTSTRAP_REQUIRED`.split(/\s+/),
 );
-/** The APIs without a layout that only look, or that touch no data. */
+/** The APIs without a layout that only read. */
 const READING = /^(?:Describe|List|OffsetForLeaderEpoch|ShareFetch)|Describe$/;
-/** They wait for records, or for the other members of a group. */
+/** The APIs that block by design, until records come or the other members of a group do. */
 const WAITING = new Set(['Fetch', 'ShareFetch', 'JoinGroup', 'SyncGroup']);
 const CHORE = /Telemetry|Heartbeat$/;
 
@@ -84,7 +91,7 @@ function* readFrames(input: Input, onFrame: (bytes: Buffer, size: number) => voi
 
 export function kafka(): Protocol {
   const calls = new Ledger<number, Call>(new Allowance());
-  /** A Fetch within a session names only the topics that have changed. */
+  /** The topics fetched so far, since a Fetch within a session names only the topics that have changed. */
   const fetched = new Set<string>();
   /** After version 0 of SaslHandshake, the tokens of the login have no header. */
   let hasBareTokens = false;

@@ -1,4 +1,7 @@
-/** What a connection remembers by an id, such as the requests whose replies may come in any order. */
+/**
+ * A map with a limit on its memory, in which a broker's connection remembers things by id, such as requests whose
+ * replies may come in any order. The weight of an entry is an estimate of its bytes.
+ */
 
 const MAX_WEIGHT = 4 * 1024 * 1024;
 const WEIGHT_OF_ENTRY = 256;
@@ -21,7 +24,7 @@ export class Ledger<Key, Value> {
     return this.#allowance.left > 0;
   }
 
-  /** @param text what the value keeps in memory */
+  /** @param text the text that the value keeps in memory, whose length counts toward the weight */
   set(key: Key, value: Value, text: string): void {
     this.take(key);
     if (!this.hasRoom) return;
@@ -41,7 +44,7 @@ export class Ledger<Key, Value> {
     return entry?.value;
   }
 
-  /** Takes the oldest entries for as long as they pass a test, or else all. */
+  /** Removes and returns the oldest entries for as long as they pass a test. Without a test, all entries. */
   takeWhile(passes: (key: Key, value: Value, taken: number) => boolean = () => true): Value[] {
     const values: Value[] = [];
     for (const [key, { value }] of this.#entries) {

@@ -1,4 +1,6 @@
-/** MQTT's reason codes and properties. */
+/**
+ * Names MQTT's reason codes, classifies them as failures or rejections, and reads the properties of MQTT 5 packets.
+ */
 
 import { wordsOf } from '../words.ts';
 import { oneLine, pairWords } from './broker-words.ts';
@@ -10,7 +12,7 @@ const NOTES: Readonly<Record<number, string>> = {
   16: 'no matching subscribers',
   17: 'no subscription existed',
 };
-/** From `FIRST_ERROR` on. */
+/** The names of the reason codes from `FIRST_ERROR` on. */
 const ERRORS = (
   'unspecified error,malformed packet,protocol error,implementation specific error,unsupported protocol version,' +
   'client identifier not valid,bad user name or password,not authorized,server unavailable,server busy,banned,' +
@@ -21,9 +23,9 @@ const ERRORS = (
   'shared subscriptions not supported,connection rate exceeded,maximum connect time,' +
   'subscription identifiers not supported,wildcard subscriptions not supported'
 ).split(',');
-/** The codes of version 5 for those of a CONNACK before it. */
+/** For each return code of a CONNACK before version 5, the matching reason code of version 5. */
 const OLD_REFUSALS = [0, 0x84, 0x85, 0x88, 0x86, 0x87];
-/** A client then tries an older version, or another server. */
+/** These codes count as rejections and not failures, since a client then tries an older version or another server. */
 const RETRIES = new Set([0x84, 0x9c, 0x9d]);
 
 const PROPERTY = { responseTopic: 8, subscription: 11, reason: 31, alias: 35, user: 38 };

@@ -1,4 +1,7 @@
-/** MQTT inside WebSocket, where a packet may span several messages and a message may hold several packets. */
+/**
+ * Recognizes and parses MQTT inside WebSocket, where an MQTT packet may span several WebSocket messages and a message
+ * may hold several packets.
+ */
 
 import type { Message, Side } from '../dissector.ts';
 import { Input, NO_BYTES } from '../input.ts';
@@ -11,11 +14,14 @@ export class MqttTunnel {
   readonly #missing = { client: 0, server: 0 };
   readonly #emitted = new WeakMap<Message, Message>();
   #inputs: Record<Side, Input> | undefined;
-  /** What the client has sent of a CONNECT, as far as one can tell. */
+  /** The client's bytes so far, while they may still be the start of a CONNECT. */
   #early = NO_BYTES;
   #hasFailed = false;
 
-  /** Emits the packets that a message completes. @returns false if it is not known to be MQTT */
+  /**
+   * Emits the packets that a WebSocket message completes.
+   * @returns false if the connection is not known to be MQTT
+   */
   read(outer: Input, side: Side, bytes: Buffer): boolean {
     if (this.#inputs) {
       this.#forward(outer, side, this.#inputs[side], bytes);
@@ -24,7 +30,8 @@ export class MqttTunnel {
     if (side === 'server') return false;
     const early = this.#early.length > 0 ? Buffer.concat([this.#early, bytes]) : bytes;
     this.#early = mayBeMqttConnect(early) ? Buffer.from(early) : NO_BYTES;
-    // MQTT.js sends each field by itself, from the first byte on. Two such bytes are also a message of Protobuf.
+    // MQTT.js sends each field as its own message, starting with a single byte. A first message of two such bytes may
+    // be Protobuf, and is not claimed.
     if (!isMqttConnect(early)) return this.#early.length > 0 && (early !== bytes || bytes.length === 1);
     const { client, server } = mqtt();
     this.#inputs = { client: new Input(client), server: new Input(server) };

@@ -1,4 +1,7 @@
-/** MQTT 3.1, 3.1.1 and 5. mqtt-packet is not used: it keeps whole packets and gives no offsets. */
+/**
+ * Parses MQTT 3.1, 3.1.1 and 5 into messages with a line of text each, masks secrets, and pairs acknowledgments with
+ * their packets. mqtt-packet is not used: it keeps whole packets and gives no offsets.
+ */
 
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { meaningOfChore } from '../../events/meaning.ts';
@@ -25,10 +28,10 @@ const TYPES = (
 ).split(' ');
 const CONNECT_FLAG = { will: 0x04, password: 0x40, user: 0x80 } as const;
 const VERSIONS: Readonly<Record<number, string>> = { 3: '3.1', 4: '3.1.1', 5: '5' };
-/** In place of a packet id, for the requests that have none. Pings count down from theirs. */
+/** Stand-ins for the packet id of requests that have none. Pings count down from `ping`. */
 const ID = { login: -1, ping: -2 };
 const MAX_REASONS = 100;
-/** Of a text that is sent once and may be part of many messages. */
+/** The limit on a text that is sent once but may be shown in many messages, such as the topic behind an alias. */
 const MAX_REPEATED_CHARS = 1_000;
 const CHORE = { decode: meaningOfChore };
 const LOGIN = { ...CHORE, isSecret: true };
@@ -63,7 +66,10 @@ export function mayBeMqttConnect(bytes: Buffer): boolean {
   return nameAt <= 5 && ['\0\x04MQTT', '\0\x06MQIsdp'].some((each) => each.startsWith(name));
 }
 
-/** The levels of a filter before its first wildcard, which share their key with all topics below them. */
+/**
+ * The levels of a topic filter before its first wildcard, such as `a/b` for `a/b/+/c`. That key overlaps those of all
+ * topics below it.
+ */
 function keyOfFilter(filter: string): string {
   const levels = filter.split('/').slice(filter.startsWith('$share/') ? 2 : 0);
   const wildcard = levels.findIndex((level) => level === '+' || level === '#');
@@ -175,7 +181,7 @@ export function mqtt(): Protocol {
     const [code = 0] = cursor.takeUpTo(1);
     const properties = propertiesIn(cursor);
     isOver = true;
-    // It is all the answer that the open requests of the other end get.
+    // DISCONNECT is the only answer that the open requests of the other end get.
     const requests = receiver.requests.takeWhile().map(({ message }) => message);
     if (requests.length === 0) answer(packet, undefined, [code], properties);
     for (const request of requests)
@@ -232,7 +238,7 @@ export function mqtt(): Protocol {
     input.emit(type, { ...CHORE, request: receiver.requests.take(id)?.message });
   }
 
-  /** All other packets are acknowledgments. */
+  /** The handler of each type of packet. All other packets are acknowledgments. */
   const handlers: Readonly<Record<string, (packet: Packet) => void>> = {
     CONNECT: onConnect,
     AUTH: onAuth,

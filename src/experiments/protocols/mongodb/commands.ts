@@ -1,4 +1,7 @@
-/** The words of MongoDB's commands, and what they read and write. Their keys are their collections. */
+/**
+ * Turns a MongoDB command into a line of text ("words") with secrets masked, and derives whether it reads or writes,
+ * and which collections (its keys). A chore is a command that touches no data, such as `ping`.
+ */
 
 import { distinct } from '#common/collections';
 import { elementsOf } from '#common/json';
@@ -21,7 +24,7 @@ export interface Command {
   readonly isSecret?: boolean;
   /** Whether the server answers only when something happens, or when a time is over. */
   readonly isWaiting?: boolean;
-  /** What a cursor in its reply is like. */
+  /** The properties of the cursor that the command's reply may open. */
   readonly cursor?: Cursor;
   readonly decode: Decode;
 }
@@ -102,7 +105,7 @@ function readGetMore(body: Document, session: string | undefined): Command {
   const unknown = { isSecret: true, isWaiting: 'maxTimeMS' in body };
   const cursor = cursors.get(valueWords(body.getMore)) ?? cursors.get(`${session} ${collection}`) ?? unknown;
   const words = joinWords(['getMore', collection]);
-  // What a waiting cursor reads is told by the batches that the server sends.
+  // The reads of a waiting cursor are attributed to the batches that the server sends, and not to `getMore`.
   const database = collectionOf(body.$db);
   const decode = decoderOf(
     cursor.isWaiting ? 'none' : 'read',
@@ -125,7 +128,10 @@ function collectionOf(value: unknown): string | undefined {
   return typeof value === 'string' && value !== '' ? nameWords(value.slice(0, MAX_NAME_CHARS)) : undefined;
 }
 
-/** A pipeline may join and fill other collections, and `bulkWrite` lists its own. */
+/**
+ * The collections that a command reads and writes. A pipeline may join and fill other collections, and `bulkWrite`
+ * lists its own.
+ */
 function collectionsOf(
   name: string,
   collection: string | undefined,

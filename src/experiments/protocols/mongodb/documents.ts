@@ -21,7 +21,7 @@ const FIXED_SIZES: Readonly<Record<number, number>> = {
   127: 0,
   255: 0,
 };
-/** For values that begin with a length: how many bytes it leaves out. */
+/** By type, for values that begin with a length: how many of the value's bytes that length does not count. */
 const UNCOUNTED: Readonly<Record<number, number>> = { 2: 4, 3: 0, 4: 0, 5: 5, 12: 16, 13: 4, 14: 4, 15: 0 };
 const MIN_DOCUMENT_BYTES = 5;
 const MAX_DEPTH = 100;
@@ -29,7 +29,7 @@ const OPTIONS = { useBigInt64: true, bsonRegExp: true, validation: { utf8: false
 
 let library: typeof Bson | undefined;
 
-/** It is loaded when the first document is seen. */
+/** The `bson` package, which is loaded when the first document is seen. */
 export function bson(): typeof Bson {
   library ??= createRequire(import.meta.url)('bson') as typeof Bson;
   return library;
@@ -52,13 +52,19 @@ export function sizeAt(bytes: Buffer, at: number): number {
   return size;
 }
 
-/** As much of the document at the start of some bytes as they hold. Its binary values may be views of them. */
+/**
+ * Reads the document at the start of some bytes, or as much of it as they hold. Its binary values may be views of
+ * those bytes.
+ */
 export function readDocument(bytes: Buffer): Document {
   const size = sizeAt(bytes, 0);
   return bson().deserialize(size <= bytes.length ? bytes.subarray(0, size) : closed(bytes), OPTIONS);
 }
 
-/** Makes a whole document of the start of one: the last value is shortened or dropped, and each open level is ended. */
+/**
+ * Turns the start of a document into a valid one: the last value is shortened or dropped, and each open level is
+ * ended.
+ */
 function closed(bytes: Buffer): Buffer {
   /** Where the lengths are that must be corrected, from the outermost on. */
   const open = [0];

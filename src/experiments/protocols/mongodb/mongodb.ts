@@ -1,4 +1,7 @@
-/** MongoDB's wire protocol. The `bson` package reads its documents. */
+/**
+ * Splits MongoDB's wire protocol into commands and replies, and pairs them by request id. Each becomes a message with
+ * a line of text ("words"). The `bson` package reads the documents.
+ */
 
 import { meaningOfChore } from '../../events/meaning.ts';
 import { MAX_MESSAGE_BYTES, type Message } from '../dissector.ts';
@@ -9,7 +12,7 @@ import { type Content, OPCODE, readContent } from './operations.ts';
 import { type Reply, readReply } from './replies.ts';
 
 const HEADER_BYTES = 16;
-/** A header, flags, and a section with an empty document. */
+/** The smallest message: a header, flags, and a section with an empty document. */
 const MIN_MESSAGE_BYTES = 26;
 const MAX_LENGTH = 64 * 1024 * 1024;
 /** With more unanswered commands than this, the oldest is forgotten. */
@@ -28,7 +31,7 @@ interface Asked {
   readonly isStream: boolean;
 }
 
-/** By the id that their next reply will name. */
+/** The unanswered commands, by the id that their next reply will name. */
 type Unanswered = Map<number, Asked>;
 
 /** Whether a client's first bytes are the header of a short request, as a driver's handshake is. */

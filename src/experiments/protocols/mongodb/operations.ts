@@ -1,4 +1,7 @@
-/** The forms in which MongoDB's protocol wraps a command or a reply. */
+/**
+ * Unwraps the document of a MongoDB command or reply from its wire format: OP_MSG, the older OP_QUERY and OP_REPLY,
+ * or OP_COMPRESSED.
+ */
 
 import { constants, inflateSync, zstdDecompressSync } from 'node:zlib';
 import { MAX_MESSAGE_BYTES } from '../dissector.ts';
@@ -16,11 +19,14 @@ const MAX_INFLATE_TRIES = 4;
 export interface Content {
   /** The command or reply, with its document sequences as arrays. If it cannot be read, the words that say why. */
   readonly body: Document | string;
-  /** A client then awaits no reply, and a server will send another. */
+  /**
+   * The flag `moreToCome`. From a client, it means that no reply is expected. From a server, that another reply
+   * follows.
+   */
   readonly hasMoreToCome?: boolean;
 }
 
-/** @param length of all the content, of which `bytes` may be only the start */
+/** @param length the size of the whole content, of which `bytes` may be only the start */
 export function readContent(opcode: number, bytes: Buffer, length: number): Content {
   if (opcode === OPCODE.message) return readSections(bytes, length);
   if (opcode === OPCODE.reply) return { body: readDocument(bytes.subarray(REPLY_HEADER_BYTES)) };
@@ -33,7 +39,7 @@ export function readContent(opcode: number, bytes: Buffer, length: number): Cont
   return readContent(inner, content.subarray(0, MAX_MESSAGE_BYTES), bytes.readInt32LE(4));
 }
 
-/** Of content that grows too much, ever shorter starts are tried. */
+/** If the result is too large, a quarter of the bytes is tried, then a sixteenth, and so on. */
 function decompress(compressor: string, bytes: Buffer): Buffer | undefined {
   if (compressor === 'noop') return bytes;
   if (compressor !== 'zlib' && compressor !== 'zstd') return undefined;
@@ -78,7 +84,7 @@ function readSections(all: Buffer, length: number): Content {
   };
 }
 
-/** They follow the command's name, where a driver without sequences has them too. */
+/** Puts the document sequences right after the command's name, where a driver without sequences has them too. */
 function withSequences(body: Document, sequences: readonly [string, Document[]][]): Document {
   const fields = Object.entries(body);
   return Object.fromEntries([...fields.slice(0, 1), ...sequences, ...fields.slice(1)]);

@@ -1,4 +1,7 @@
-/** The words of MongoDB's replies. */
+/**
+ * Turns a MongoDB reply into a line of text ("words"), without routine fields and with secrets masked. An error's
+ * outcome is `failed`, or `rejected` if the client canceled the operation.
+ */
 
 import { elementsOf } from '#common/json';
 import { REDACTED } from '#common/safety/secrets/redaction';
@@ -11,7 +14,7 @@ import { cursors } from './sessions.ts';
 import { fieldWords, valueWords, without } from './values.ts';
 
 export interface Reply extends Pick<Message, 'words' | 'outcome'> {
-  /** Whether it has a batch with a document in it. */
+  /** Whether the reply has a batch with a document in it. */
   readonly hasDocuments?: boolean;
 }
 
@@ -54,7 +57,10 @@ export function readReply(body: Document, command: Command | undefined, isWhole:
   return { words: joinWords([fields, values, count]) || 'ok', hasDocuments: batch.length > 0 };
 }
 
-/** Drivers expect these errors: of a command that only some servers have, and of dropping what is not there. */
+/**
+ * Whether drivers expect an error: for a command that only some servers have, or for dropping a collection that is
+ * not there.
+ */
 function isProbe({ code }: Document, command: Command | undefined): boolean {
   if (code === NAMESPACE_NOT_FOUND) return command?.name === 'drop';
   return code === COMMAND_NOT_FOUND && (command?.type === 'hello' || command?.name === 'atlasVersion');
@@ -77,7 +83,10 @@ function errorText({ code, codeName, errmsg, $err }: Document, isSecret: boolean
   return joinWords(['ERROR', number, text(codeName), errorWords(isSecret, text(errmsg ?? $err))]);
 }
 
-/** The document of `findAndModify` goes first. Of a secret, only the counts stay. */
+/**
+ * Shows a result, with the document of `findAndModify` first. If the command names a secret, only the counts are
+ * shown.
+ */
 function resultWords(fields: Document, isSecret: boolean): string {
   const ordered = 'value' in fields ? { value: fields.value, ...fields } : fields;
   if (!isSecret) return fieldWords(ordered);

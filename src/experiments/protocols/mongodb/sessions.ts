@@ -1,6 +1,7 @@
 /**
- * Cursors and transactions. A driver continues them on any connection of its pool, so they are remembered for all
- * connections together. Their ids are random, and do not collide between servers.
+ * Remembers MongoDB's open cursors, and the collections that each transaction has changed. A driver continues both
+ * on any connection of its pool, so they are remembered for all connections together. Their ids are random, and do
+ * not collide between servers.
  */
 
 import { LRUCache } from 'lru-cache';
@@ -20,11 +21,14 @@ const MAX_REMEMBERED = 10_000;
 const MAX_COLLECTIONS = 50;
 const sized = { maxSize: MAX_REMEMBERED, sizeCalculation: (): number => 1 };
 
-/** By their ids, and by their sessions and collections, since a long reply is cut before the id of its cursor. */
+/** The cursors by id, and also by session and collection, since a long reply is cut before the id of its cursor. */
 export const cursors: LRUCache<string, Cursor> = new LRUCache(sized);
 const transactions = new LRUCache<string, Map<string, Namespace>>(sized);
 
-/** Cursors at the same place cannot be told apart without their ids, so all are secret once one is. */
+/**
+ * Notes a cursor at a place, which is a session and a collection. Cursors there cannot be told apart without their
+ * ids, so all are secret once one is.
+ */
 export function noteOpening(place: string, cursor: Cursor): void {
   cursors.set(place, { ...cursor, isSecret: cursor.isSecret || cursors.get(place)?.isSecret === true });
 }

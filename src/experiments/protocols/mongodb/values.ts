@@ -1,4 +1,7 @@
-/** Values of BSON, written much as MongoDB's shell writes them. */
+/**
+ * Writes BSON values as text, much as MongoDB's shell does. Fields that are named like secrets are masked, and their
+ * values are learned, so that they are masked elsewhere in the run too.
+ */
 
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { isSecretParameter, learnRow, namesSecret } from '../secrets.ts';
@@ -76,7 +79,7 @@ export function without(document: Document, names: ReadonlySet<string>): Documen
   return Object.fromEntries(Object.entries(document).filter(([name]) => !names.has(name)));
 }
 
-/** Nothing for an empty document. */
+/** Like `valueWords`, but empty for an empty document. */
 export function fieldWords(document: Document, isSecret: boolean = false): string {
   return Object.keys(document).length > 0 ? valueWords(document, isSecret) : '';
 }

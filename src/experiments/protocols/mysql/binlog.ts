@@ -1,4 +1,7 @@
-/** The events of the binary log, as a replica gets them. Rows come without the names of their columns, and are not shown. */
+/**
+ * Shows the events of MySQL's binary log, as a replica gets them, as text. Rows are not shown: they come without the
+ * names of their columns, so secrets could not be masked.
+ */
 
 import { crc32 } from 'node:zlib';
 import { type Decode, meaningOfChore } from '../../events/meaning.ts';
@@ -8,7 +11,7 @@ import { statementReader } from '../sql.ts';
 import { wordsOf } from '../words.ts';
 import { Packet } from './packets.ts';
 
-/** As SHOW BINLOG EVENTS names them, without their versions. */
+/** The names of the event types, as SHOW BINLOG EVENTS gives them but without their versions. */
 const EVENTS: Readonly<Record<number, string>> = {
   2: 'Query',
   3: 'Stop',
@@ -74,7 +77,7 @@ export class Binlog {
   }
 
   private query(body: Packet): Pick<Message, 'words' | 'decode'> {
-    // The thread and the duration.
+    // Skips the thread id and the duration.
     body.take(8);
     const schemaBytes = body.integer(1);
     body.take(2);

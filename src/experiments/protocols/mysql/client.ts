@@ -1,4 +1,7 @@
-/** What a MySQL client sends. */
+/**
+ * Parses what a MySQL client sends: its login and its commands. Each becomes a message with a line of text ("words"),
+ * in which secrets are masked. A chore is a command that touches no data, such as Ping.
+ */
 
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { meaningOfChore } from '../../events/meaning.ts';
@@ -44,7 +47,7 @@ const COMMANDS: Readonly<Record<number, readonly [name: string, answer?: Answer]
 };
 /** The id with which MariaDB's clients execute a statement before its preparation is answered. */
 const LATEST_STATEMENT = 0xff_ff_ff_ff;
-/** The maximum size of a packet, the character set and a filler. */
+/** The bytes to skip in a login: the maximum size of a packet, the character set and a filler. */
 const LOGIN_FILLER_BYTES = 28;
 const USE = /(?:^|; ?)USE `?([\w$-]{1,64})/gi;
 
@@ -100,13 +103,17 @@ class Commands {
   }
 
   private query(packet: Packet): void {
-    // No statement begins with a zero, which is the number of attributes.
+    // No statement begins with a zero byte, so such a byte is a count of attributes, and shows that the client sends
+    // them.
     if (this.session.isUnderway && packet.mark === 0) this.session.capabilities |= CAPABILITY.queryAttributes;
     if (this.session.has(CAPABILITY.queryAttributes)) skipAttributes(packet);
     this.run(this.statementOf(packet.take()), '', {});
   }
 
-  /** Its words leave the statement out, so that a fault hits the execution whether or not a preparation precedes it. */
+  /**
+   * The words of a Prepare omit the statement, so that a fault which selects by text hits the execution, with or
+   * without a preparation.
+   */
   private prepare(packet: Packet): void {
     const statement = this.statementOf(packet.take());
     // The server's own count replaces this one, but an execution may be sent before it has come.

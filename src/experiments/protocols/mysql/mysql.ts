@@ -1,4 +1,7 @@
-/** The protocol of MySQL and MariaDB. Their drivers are not used: each reads only the server's side, on its own socket. */
+/**
+ * Recognizes the protocol of MySQL and MariaDB, and creates its two parsers. Their drivers are not used: each reads
+ * only the server's side, on its own socket.
+ */
 
 import type { Protocol } from '../input.ts';
 import { readClient } from './client.ts';
@@ -17,6 +20,8 @@ export function isMysqlGreeting(bytes: Buffer): boolean | 'undecided' {
   const length = bytes.readUInt16LE();
   if (length < MIN_GREETING_BYTES || length > MAX_GREETING_BYTES || bytes[2] || bytes[3]) return false;
   if (bytes.length < SIGNATURE_BYTES) return 'undecided';
+  // After the 4 bytes of the header, a greeting has the server's version, such as `8.4`. An error has a code, from
+  // 1000 to 4999.
   if (bytes[4] === PROTOCOL_VERSION) return /^\d[\d.]$/.test(bytes.toString('latin1', 5, 7));
   return bytes[4] === MARK.error && bytes.readUInt16LE(5) >= 1_000 && bytes.readUInt16LE(5) < 5_000;
 }

@@ -1,4 +1,7 @@
-/** The packets of MySQL's protocol, and the fields in them. */
+/**
+ * Reads the packets of MySQL's protocol, and the fields in them. A packet has a length of three bytes, a sequence
+ * number and its content, of which only the start is kept.
+ */
 
 import { MAX_MESSAGE_BYTES } from '../dissector.ts';
 import type { Input, Parser } from '../input.ts';
@@ -15,7 +18,7 @@ export const MARK = { ok: 0, moreData: 1, localFile: 0xfb, end: 0xfe, error: 0xf
 
 /** The start of a packet's content. */
 export class Packet extends LenientCursor {
-  /** Of all its content, of which `bytes` may be only a part. */
+  /** The size of the whole content, of which `bytes` may be only the start. */
   readonly length: number;
   readonly sequence: number;
 
@@ -30,7 +33,7 @@ export class Packet extends LenientCursor {
     return this.bytes[this.at];
   }
 
-  /** Whether it ends a list of rows or columns. A row that begins with the same byte fills its packet. */
+  /** Whether the packet ends a list of rows or columns. A row that begins with the same byte has the full length. */
   get isEnd(): boolean {
     return this.bytes[0] === MARK.end && this.length < FULL_LENGTH;
   }

@@ -1,4 +1,4 @@
-/** The values that a MySQL client sends with a statement. */
+/** Reads the parameter values that a MySQL client sends with a prepared statement, as text. */
 
 import type { Packet } from './packets.ts';
 import type { Prepared } from './session.ts';

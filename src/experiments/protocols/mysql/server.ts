@@ -1,4 +1,7 @@
-/** What a MySQL server sends. */
+/**
+ * Parses what a MySQL server sends: its greeting, its replies and the binary log. All packets of one reply become one
+ * message with a line of text ("words"), in which secrets are masked.
+ */
 
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { meaningOfChore } from '../../events/meaning.ts';
@@ -19,9 +22,9 @@ const PROGRESS = 0xff_ff;
 const INTERRUPTED = 1317;
 /** MySQL's shell learns from the error of this statement how strings may be quoted. */
 const PROBE = 'select $$';
-/** With this, caching_sha2_password says that the login needs no further step. */
+/** With this byte, caching_sha2_password says that the login needs no further step. */
 const FAST_LOGIN = 3;
-/** The OK packet that takes its place is longer. */
+/** The size of an EOF packet. The OK packet that replaces it with `deprecateEof` is longer. */
 const EOF_BYTES = 5;
 const MAX_COLUMNS = 0xff_ff;
 const SQL_STATE_MARK = 0x23;
@@ -195,7 +198,7 @@ class Reply {
     return status;
   }
 
-  /** @returns the status at their end */
+  /** Reads the rows of a result. @returns the status flags of the packet that ends them */
   private *rows(columns: readonly Column[], first?: Packet): Parser<number> {
     const { message, isBinary, answer, statement } = this.request;
     const names = columns.map((column) => column.names);

@@ -1,4 +1,7 @@
-/** What the two sides of a MySQL connection know of each other. */
+/**
+ * The state that the two parsers of a MySQL connection share: capabilities, prepared statements and unanswered
+ * requests. A reply cannot be parsed without knowing its request.
+ */
 
 import { LRUCache } from 'lru-cache';
 import type { Message } from '../dissector.ts';
@@ -25,9 +28,11 @@ const WEIGHT_OF_ENTRY = 64;
 export interface Prepared {
   readonly statement: Statement;
   parameterCount: number;
-  /** A client sends them only when they change. */
+  /** The types of the parameters. A client sends them only when they change. */
   types: readonly ValueType[];
-  /** MariaDB sends them only when they change, and the rows of a cursor come without them. */
+  /**
+   * The columns of the result. MariaDB sends them only when they change, and the rows of a cursor come without them.
+   */
   columns: readonly Column[];
   /** The parameters whose values were sent ahead of the next execution. */
   readonly sentAhead: Set<number>;
@@ -52,9 +57,9 @@ export class Session {
     sizeCalculation: ({ statement, parameterCount, columns }) =>
       2 * statement.words.length + WEIGHT_OF_ENTRY * (1 + parameterCount + columns.length),
   });
-  /** Those of the server, and after the login those that both sides have. */
+  /** The capability flags of the server, and after the login those that both sides have. */
   capabilities = 0;
-  /** That of the tables whose names have none before them. Undefined if it is not known. */
+  /** The current database, for tables that are named without one. Undefined if it is not known. */
   database: string | undefined;
   /** Set if the login was not seen, so that the capabilities are learned from the packets. */
   isUnderway = false;

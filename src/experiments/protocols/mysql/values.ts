@@ -1,4 +1,4 @@
-/** The words of MySQL's parameters and rows. */
+/** Reads MySQL's column definitions, and writes its parameters and rows, in text or binary format, as text. */
 
 import { isUtf8 } from 'node:buffer';
 import { sizeWords, wordsOf } from '../words.ts';
@@ -10,12 +10,12 @@ export interface ValueType {
 }
 
 export interface Column extends ValueType {
-  /** Its name in the result, and that in its table. */
+  /** The column's name in the result and its name in its table, separated by a space. */
   readonly names: string;
 }
 
 const TYPE = { float: 4, double: 5, null: 6, timestamp: 7, bigint: 8, date: 10, time: 11, datetime: 12 };
-/** TINYINT, SMALLINT, INT, MEDIUMINT and YEAR. */
+/** The sizes in bytes of TINYINT, SMALLINT, INT, MEDIUMINT and YEAR, by type code. */
 const INTEGER_SIZES: Readonly<Record<number, number>> = { 1: 1, 2: 2, 3: 4, 9: 4, 13: 2 };
 const UNSIGNED_COLUMN = 0x20;
 const UNSIGNED_PARAMETER = 0x80;
@@ -28,7 +28,7 @@ const NULL_IN_TEXT = MARK.localFile;
 const ROW_BITMAP_OFFSET = 2;
 
 export function readColumn(packet: Packet): Column {
-  // The catalog, the schema, and two names of the table.
+  // Skips the catalog, the schema, and two names of the table.
   for (let skipped = 0; skipped < 4; skipped++) packet.string();
   const name = (): string => packet.string().toString('utf8', 0, MAX_NAME_BYTES);
   const names = `${name()} ${name()}`;
@@ -65,7 +65,7 @@ export function binaryRow(packet: Packet, columns: readonly Column[]): string[] 
   return values;
 }
 
-/** Empty if the value is cut short. */
+/** A value in binary format as text. Empty if a number is cut short. */
 export function binaryValue(packet: Packet, { code, isUnsigned }: ValueType): string {
   const fixed = (size: number, read: (bytes: Buffer) => number | bigint): string => {
     const bytes = packet.take(size);
@@ -106,7 +106,9 @@ function stringWords(bytes: Buffer): string {
   return wordsOf(bytes) || (bytes.length > 0 ? `(${sizeWords(bytes.length)})` : "''");
 }
 
-/** 0.1, where the nearest double is 0.10000000149011612. */
+/**
+ * The shortest decimal that gives the same 32-bit float: 0.1 for 0.10000000149011612. Nine digits are always enough.
+ */
 function shortestFloat(value: number): number {
   for (let digits = 6; digits < 9; digits++) {
     const rounded = Number(value.toPrecision(digits));

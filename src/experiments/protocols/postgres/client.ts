@@ -1,4 +1,9 @@
-/** What a client sends to PostgreSQL. */
+/**
+ * Parses what a client sends to PostgreSQL. A batch, which is all that the client sends before it waits, becomes one
+ * message with a line of text ("words"), in which secrets are masked. A batch is a simple query, or the steps of
+ * extended queries (Parse, Bind, Describe, Execute, Close) up to Sync or Flush. A portal is a statement with its
+ * parameters bound.
+ */
 
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { meaningOfChore } from '../../events/meaning.ts';
@@ -38,7 +43,10 @@ const NAMES: Readonly<Record<string, string>> = {
 const STEPS = 'PBDEC';
 const ENDS_TRANSACTION = new Set(['COMMIT', 'END']);
 
-/** Whether eight bytes are the length and the code of a client's first message. */
+/**
+ * Whether eight bytes are the length and the code of a client's first message. The server takes at most 10,000 bytes,
+ * and the code is the version 3.x or a special request.
+ */
 export function isStartup(bytes: Buffer): boolean {
   const [length, code] = [bytes.readUInt32BE(), bytes.readUInt32BE(4)];
   return length >= 8 && length <= 10_000 && (code >>> 16 === 3 || code in SPECIAL_REQUESTS);
@@ -79,7 +87,7 @@ function* readStartup(input: Input, session: Session): Parser {
   }
 }
 
-/** A header or a row that names a secret hides all that follows, and the reply. */
+/** Shows the data of a COPY. A header or a row that names a secret hides all that follows, and the reply. */
 function copied(batch: Batch | undefined, bytes: Buffer): string {
   const data = wordsOf(bytes);
   learnCopied(batch?.statement?.columns?.(), bytes);
@@ -92,7 +100,7 @@ class Request {
   readonly parts: string[] = [];
   readonly described: (Prepared | undefined)[] = [];
   readonly executed: (Portal | undefined)[] = [];
-  /** Those that it runs, as opposed to those that it only prepares. */
+  /** The statements that the batch runs, as opposed to those that it only prepares. */
   readonly statements: Statement[] = [];
   operation: string | undefined;
   isSecret = false;

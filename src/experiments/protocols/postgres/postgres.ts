@@ -1,6 +1,6 @@
 /**
- * PostgreSQL's protocol 3. pg-protocol is not used: it reads only the server's side, keeps whole messages and gives no
- * offsets.
+ * Creates the two parsers of PostgreSQL's protocol 3. `isUnderway` is for a connection whose login was not seen.
+ * pg-protocol is not used: it reads only the server's side, keeps whole messages and gives no offsets.
  */
 
 import type { Protocol } from '../input.ts';

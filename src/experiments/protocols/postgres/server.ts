@@ -1,4 +1,8 @@
-/** What PostgreSQL sends to a client. */
+/**
+ * Parses what PostgreSQL sends to a client. All that answers one batch, which is what the client sent before it
+ * waited, becomes one message with a line of text ("words"), in which secrets are masked. The protocol's messages are
+ * known by their first letter, such as `D` for a row, `E` for an error and `Z` for ReadyForQuery.
+ */
 
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { meaningOfChore } from '../../events/meaning.ts';
@@ -26,7 +30,7 @@ const NAMES: Readonly<Record<string, string>> = {
 /** The messages of which exactly one ends each step of an extended query, and those among them that end an Execute. */
 const STEP_ENDS = '123TnCIs';
 const EXECUTE_ENDS = 'CIs';
-/** What a client's CancelRequest causes. A time-out has the same code and other words. */
+/** The error that a client's CancelRequest causes. A timeout has the same code but other words. */
 const CANCELED = 'ERROR 57014 canceling statement due to user request';
 /** The header of a piece of the write-ahead log: its type, two positions and a time. */
 const WAL_HEADER_BYTES = 25;
@@ -37,7 +41,7 @@ class Reply {
   readonly parts: string[] = [];
   readonly #batch: Batch | undefined;
   readonly #session: Session;
-  /** Of a simple query. */
+  /** The columns of the latest description, for rows without a prepared statement, as in a simple query. */
   #columns: readonly Column[] = [];
   #copiesSecret = false;
 
@@ -51,7 +55,7 @@ class Reply {
     return this.#batch === undefined || this.#batch.message.isSecret === true;
   }
 
-  /** @returns its words */
+  /** Adds one message of the server. @returns the words of that message */
   add(type: string, bytes: Buffer): string {
     const words = this.#read(type, new Fields(bytes), bytes);
     if (EXECUTE_ENDS.includes(type)) this.#batch?.executed.shift();
@@ -74,7 +78,7 @@ class Reply {
     return joinWords(['NotificationResponse', channel, veiled(namesSecret(channel), payload)]);
   }
 
-  /** A header or a row that names a secret hides all that follows. */
+  /** Shows the data of a COPY. A header or a row that names a secret hides all that follows. */
   #copied(bytes: Buffer): string {
     const row = wordsOf(bytes);
     learnCopied(this.#batch?.statement?.columns?.(), bytes);
@@ -140,7 +144,7 @@ function noticeWords(bytes: Buffer, isSecret: boolean | undefined): string {
   ]);
 }
 
-/** The log has the rows of every table, without the names of their columns. */
+/** The write-ahead log is always masked, since it has the rows of every table without the names of their columns. */
 function walWords(bytes: Buffer): string {
   return joinWords(['XLogData', concealed(true, wordsOf(bytes.subarray(WAL_HEADER_BYTES)))]);
 }

@@ -1,4 +1,7 @@
-/** What the two sides of a connection to PostgreSQL share, and the parts that their messages have in common. */
+/**
+ * The state that the two parsers of a PostgreSQL connection share, such as prepared statements and unanswered
+ * requests, and readers for the fields that the messages of both sides have.
+ */
 
 import { LRUCache } from 'lru-cache';
 import type { Message } from '../dissector.ts';
@@ -20,7 +23,9 @@ export interface Column {
   readonly isBinary: boolean;
 }
 
-/** The types come from the client's Parse, or from the server's descriptions. */
+/**
+ * A prepared statement. The types of its parameters come from the client's Parse, or from the server's descriptions.
+ */
 export interface Prepared {
   readonly statement: Statement;
   types: readonly number[];
@@ -31,7 +36,7 @@ export interface Prepared {
 export interface Portal {
   /** Undefined if it is forgotten, or was prepared in SQL. */
   readonly prepared: Prepared | undefined;
-  /** Those of its columns. */
+  /** The formats of the result's columns. */
   readonly formats: Formats;
   readonly isSecret: boolean;
 }
@@ -42,14 +47,20 @@ export type Formats = (index: number) => boolean;
 /** What a client sends before it waits: one message, or the steps of extended queries up to Sync or Flush. */
 export interface Batch {
   readonly message: Message;
-  /** What its Describe and Execute steps are about, in their order. The server's side takes them off. */
+  /**
+   * The targets of the batch's Describe and Execute steps, in order. The server's parser removes each when it is
+   * answered.
+   */
   readonly described: (Prepared | undefined)[];
   readonly executed: (Portal | undefined)[];
-  /** The last of the statements that it runs. */
+  /** The last of the statements that the batch runs. */
   readonly statement?: Statement | undefined;
-  /** The size of those lists. */
+  /** About how much memory the fields above take. */
   readonly bytes?: number;
-  /** Set if it ends with Flush, so that no ReadyForQuery follows: how many steps are still unanswered. */
+  /**
+   * Set if the batch ends with Flush, so that no ReadyForQuery follows: the number of steps that the reply must
+   * answer.
+   */
   steps?: number | undefined;
 }
 
@@ -60,7 +71,7 @@ export class Session {
     sizeCalculation: ({ statement }, name) => ENTRY_CHARS + name.length + 2 * statement.words.length,
   });
   readonly portals = new LRUCache<string, Portal>({ max: MAX_PORTALS });
-  /** As the client's first message names it. */
+  /** The database that the client's first message names. */
   database: string | undefined;
   /** Whether the open transaction has named a secret. An error at its commit may quote that. */
   hasSecretTransaction = false;
@@ -77,7 +88,7 @@ export function* readContent(input: Input): Parser<Buffer> {
 
 /** The fields of a message. */
 export class Fields extends LenientCursor {
-  /** That of a statement or a portal. */
+  /** The name of a statement or a portal. */
   name(): string {
     return this.terminated().toString('latin1');
   }
@@ -94,7 +105,7 @@ export class Fields extends LenientCursor {
     return items;
   }
 
-  /** No code means text for all values, and a single one holds for all. */
+  /** Reads a list of format codes. An empty list means text for all values, and a single code holds for all. */
   formats(): Formats {
     const codes = this.list(() => this.number(2));
     return (index) => codes[codes.length === 1 ? 0 : index] === 1;

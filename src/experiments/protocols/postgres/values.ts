@@ -13,7 +13,10 @@ const NUMERIC_SIGNS: Readonly<Record<number, string>> = {
   61440: '-Infinity',
 };
 const NEGATIVE = 0x4000;
-/** A number may have 131,072 digits before its point, of which its bytes hold only those that are not zero. */
+/**
+ * The most groups of four digits that are written out. A few bytes can stand for 131,072 digits, since trailing zeros
+ * are not sent.
+ */
 const MAX_NUMERIC_GROUPS = 64;
 const MAX_DIMENSIONS = 6;
 
@@ -24,7 +27,7 @@ const sized =
   (bytes) =>
     bytes.length === length ? read(bytes) : unknown(bytes);
 
-/** By the object ids of `pg_type`, which are fixed for the built-in types. */
+/** The reader of each type, by its object id in `pg_type`, which is fixed for the built-in types. */
 const TYPES: Readonly<Record<number, Read>> = {
   16: sized(1, (bytes) => (bytes[0] ? 't' : 'f')),
   17: hex,
@@ -66,7 +69,10 @@ export function binaryValue(type: number, bytes: Buffer): string {
   }
 }
 
-/** The types of text, and enums, are their text in both formats. */
+/**
+ * A value of any other type. Text types and enums are plain text in binary format too, and the rest is shown in
+ * hexadecimal.
+ */
 function unknown(bytes: Buffer): string {
   return isUtf8(bytes) && !bytes.some((byte) => byte < 0x09) ? wordsOf(bytes) : hex(bytes);
 }
@@ -102,7 +108,7 @@ function interval(bytes: Buffer): string {
     .join(' ');
 }
 
-/** Its digits come in groups of four. `weight` is the power of 10,000 of the first. */
+/** The digits of a `numeric` come in groups of four. `weight` is the power of 10,000 of the first group. */
 function numeric(bytes: Buffer): string {
   const [count, weight, sign, scale] = [
     bytes.readInt16BE(),
@@ -129,7 +135,7 @@ function address(bytes: Buffer): string {
   return bits === 8 * octets.length ? host : `${host}/${bits}`;
 }
 
-/** Its elements in a flat list, whatever its dimensions. */
+/** The elements of an array in a flat list, whatever its dimensions. */
 function array(bytes: Buffer): string {
   const [dimensions, type] = [bytes.readUInt32BE(), bytes.readUInt32BE(8)];
   if (dimensions > MAX_DIMENSIONS || ARRAYS.has(type)) return hex(bytes);

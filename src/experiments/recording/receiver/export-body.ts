@@ -1,4 +1,8 @@
-/** Turns the body of an OTLP request into a line of OTLP JSON. */
+/**
+ * Turns the body of an OTLP request, called an export, into a line of OTLP JSON for the recording. An export has
+ * items (spans, log records or metrics), grouped by resource and scope. It can be split by time, so that each item is
+ * saved with its own run.
+ */
 
 import { gunzipSync } from 'node:zlib';
 import { errorCode, errorMessage } from '#common/errors';
@@ -12,7 +16,9 @@ import { MAX_BODY_BYTES, Refusal, tooLarge } from './refusal.ts';
 
 /** The longest line of JSON that the readers take. */
 const MAX_LINE_BYTES = 64 * MIB;
-/** The limit on the objects of an export. An empty one takes two bytes in a body, and about a hundred in memory. */
+/**
+ * The limit on the objects of an export. An empty object takes two bytes in a body, but about a hundred in memory.
+ */
 export const MAX_OBJECTS = 1_000_000;
 const TOO_MANY = `${grouped(MAX_OBJECTS)} objects`;
 const [QUOTE, BACKSLASH, BRACE, BRACKET] = Buffer.from('"\\{[');
@@ -55,7 +61,7 @@ export function readExport({ bytes: sent, isJson, isGzip }: Payload, signal: Otl
     // The text is kept, because parsing rounds 64-bit numbers. In valid JSON, line breaks are only between tokens.
     return { request, line: text.replace(/[\r\n]/g, ''), items: countItems(request, LISTS[signal]) };
   } catch (error) {
-    // The parser's message quotes the body.
+    // The parser's own message is left out, because it quotes the body.
     throw damaged(error instanceof SyntaxError ? 'invalid JSON' : errorMessage(error));
   }
 }

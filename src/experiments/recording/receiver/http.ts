@@ -1,4 +1,7 @@
-/** OTLP over HTTP: JSON or protobuf, with or without gzip. */
+/**
+ * OTLP over HTTP, for the receiver that records telemetry: checks a request, which may be JSON or protobuf, with or
+ * without gzip, and writes the reply.
+ */
 
 import { finished, type Readable } from 'node:stream';
 import { encodeStatus } from '#formats/otlp/protobuf';
@@ -19,7 +22,7 @@ export const HTTP: Protocol = {
 
   signalOf(request) {
     const { url = '', method, headers } = request;
-    // Browsers send it with every POST, even from a page whose name was made to resolve to this machine.
+    // Browsers send `Origin` with every POST, even from a page whose host name was made to resolve to this machine.
     if (headers.origin !== undefined)
       throw new Refusal(403, 'requests from web pages are not accepted. Send them through a collector.');
     const signal = SIGNALS.find((each) => url.split('?')[0] === `/v1/${each}`);
@@ -59,7 +62,10 @@ export const HTTP: Protocol = {
   statusName: ({ status }) => String(status),
 };
 
-/** An exporter whose endpoint is set in its code posts to that address as it is, without the path of its signal. */
+/**
+ * Whether a request to an unknown path may still be an export. An exporter whose endpoint is set in code posts to
+ * that exact address, without adding a path such as `/v1/traces`.
+ */
 export function looksLikeExport(request: ExportRequest): boolean {
   return request.method === 'POST' && [JSON_TYPE, PROTOBUF_TYPE].includes(mediaType(request));
 }

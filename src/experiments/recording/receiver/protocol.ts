@@ -1,4 +1,7 @@
-/** What differs between OTLP over HTTP and over gRPC. */
+/**
+ * The interface that hides the differences between OTLP over HTTP and over gRPC from the receiver. An export is one
+ * batch of telemetry, and its signal is traces, logs or metrics.
+ */
 
 import type { IncomingMessage, OutgoingHttpHeaders } from 'node:http';
 import type { Http2ServerRequest } from 'node:http2';

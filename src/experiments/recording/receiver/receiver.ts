@@ -1,3 +1,8 @@
+/**
+ * The OpenTelemetry (OTLP) endpoint of a recording. Each export, which is one batch of traces, logs or metrics, is
+ * saved in the folder of the run that it belongs to. A refused export marks the recording as incomplete.
+ */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { errorMessage } from '#common/errors';
 import type { OtlpSignal } from '#formats/otlp/schema';
@@ -13,11 +18,17 @@ import { listen, type SharedPort } from './shared-port.ts';
 const MAX_HELD_BYTES = 4 * MAX_BODY_BYTES;
 /** The statuses of requests that are not exports, so that refusing them loses nothing. */
 const NOT_AN_EXPORT = new Set([403, 404, 405]);
-/** Longer than the interval at which spans and logs are exported. */
+/**
+ * The silence after which no more exports are expected. It is longer than the interval at which spans and logs are
+ * exported.
+ */
 const QUIET_MS = 500;
 /** How much longer exports that keep coming are waited for. */
 const MAX_BUSY_MS = 2_500;
-/** Just above the SDKs' default interval. A longer delay is that of a wrong clock. */
+/**
+ * The longest plausible delay of an export, just above the SDKs' default interval of 5 s. A longer delay comes from a
+ * wrong clock.
+ */
 const MAX_DELAY_MS = 5_500;
 const POLL_MS = 25;
 const NO_TLS =
@@ -43,7 +54,7 @@ export class Receiver {
   /** The longest that a sender has held back a span or a log record. */
   #delayMs = 0;
 
-  /** @param counts to which it adds */
+  /** @param counts the totals to which this receiver adds */
   constructor(folders: Folders, onProblem: (problem: string) => void, counts: ExportCounts = noExports()) {
     this.counts = counts;
     this.#folders = folders;
@@ -61,7 +72,8 @@ export class Receiver {
 
   /**
    * Waits until no spans or logs have arrived for a moment, or for a few seconds if they keep coming.
-   * @param isLast whether the senders are about to be stopped. One that has been slow then gets as long again.
+   * @param isLast whether the senders are about to be stopped. The wait then also covers the longest delay seen so
+   * far.
    */
   async settle(isLast: boolean): Promise<void> {
     const startMs = performance.now();
@@ -86,7 +98,7 @@ export class Receiver {
       refusal = error instanceof Refusal ? error : new Refusal(500, errorMessage(error));
       const problem = `refused a request (${protocol.statusName(refusal)}): ${refusal.message}`;
       const isMisdirected = refusal.status === 404 && looksLikeExport(request);
-      // The folder reports its own problems.
+      // Status 503 stands for a failed write, which the folder has already reported.
       this.#countRefusal(
         isMisdirected || !NOT_AN_EXPORT.has(refusal.status),
         refusal.status === 503 ? undefined : problem,

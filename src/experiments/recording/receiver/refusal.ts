@@ -1,3 +1,5 @@
+/** The errors with which the OTLP receiver refuses a request, and its limit on the size of a body. */
+
 import { MIB } from '#common/quantity';
 
 /** The limit on a body, as sent and unpacked. */

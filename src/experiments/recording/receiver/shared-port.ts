@@ -13,11 +13,11 @@ import type { ExportRequest, ExportResponse } from './protocol.ts';
 const PREFACE = Buffer.from('PRI');
 /** The first byte of a TLS handshake. */
 const TLS_HANDSHAKE = 0x16;
-/** With the default of 64 KiB, a sender waits several times in each batch. */
+/** The flow-control window of HTTP/2. With the default of 64 KiB, a sender waits several times in each batch. */
 const WINDOW_BYTES = MIB;
 
 export interface SharedPort {
-  /** For senders on this machine. */
+  /** The URL for senders on this machine. */
   readonly endpoint: string;
   /** Also ends the open connections. */
   close(): Promise<void>;

@@ -1,5 +1,8 @@
 /**
- * Builds the test binaries of a command with the gate, and writes the script with which `go-test.sh` runs them.
+ * A program that builds the test binaries of a `go test` command with gates, and writes the script with which
+ * `go-test.sh` runs them. Gates are calls, compiled into Go's standard library, that log an operation and can delay
+ * it. The program prints the script's path. In the mode `exec`, the command is that of the process PARENT, and
+ * otherwise the WORDs:
  *
  *     go.cjs MODE SCRIPT PARENT WORD...
  */
@@ -24,7 +27,10 @@ import { FILES, formatRecord, VARIABLES } from '../protocol.ts';
 import { build } from './build.ts';
 import { AS_IT_IS, scriptOfBinary, scriptOfTests } from './scripts.ts';
 
-/** A command whose arguments differ in each run is built each time. Only so many builds stay, each a script and a folder. */
+/**
+ * The most builds that are kept for later runs, each as a script and a folder. A command whose arguments differ in
+ * each run is built each time.
+ */
 const MOST_KEPT = 40;
 
 interface Command {
@@ -50,7 +56,10 @@ function commandOfParent(): Command | undefined {
   }));
 }
 
-/** For the package of the working folder, and without the files that the parent is writing. */
+/**
+ * Narrows the arguments to the package of the working folder, without the profiles and traces that the parent `go
+ * test` is writing.
+ */
 function forThisPackage({ flags, packages, rest }: TestArguments): TestArguments {
   return {
     flags: flags.filter(({ name }) => name !== 'C' && !/profile$|^trace$/.test(name)),
@@ -59,7 +68,7 @@ function forThisPackage({ flags, packages, rest }: TestArguments): TestArguments
   };
 }
 
-/** @param out a new folder @returns whether later runs can use it too, and its text */
+/** @param out a new folder @returns whether later runs can reuse the script, and the script's text */
 async function scriptFor(out: string): Promise<[isLasting: boolean, text: string]> {
   const isOfBinary = mode === 'exec';
   const command = isOfBinary ? commandOfParent() : { go: first, words: others, folder: process.cwd() };

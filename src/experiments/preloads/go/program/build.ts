@@ -1,4 +1,8 @@
-/** Has Go build the test binaries of a command with the gate, and keeps them without running them. */
+/**
+ * Builds the test binaries of a `go test` command with gates, and keeps them, so that later runs need not start Go.
+ * Gates are calls, compiled into Go's standard library, that log an operation and can delay it. To get the binaries,
+ * `go test` runs with an `-exec` script that saves each one instead of running it.
+ */
 
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -10,9 +14,9 @@ import { execOf, FILES, VARIABLES } from '../protocol.ts';
 import { type Place, run } from './processes.ts';
 import { findToolchain, rootsOf, type Toolchain } from './toolchain.ts';
 
-/** The gate needs what these have. Older releases differ too much to be worth a look. */
+/** The oldest release that the gates support. Older releases differ too much. */
 const OLDEST = { minor: 21, name: 'Go 1.21' };
-/** With these flags no test runs, or the binary is the user's to keep. */
+/** With these flags no ordinary test runs, or the binary is the user's to keep, so the command runs unchanged. */
 const LEFT_ALONE = new Set(['c', 'n', 'o', 'h', 'help', 'list', 'fuzz']);
 /** With these arguments, Go converts the output of a binary or collects its files. */
 const NEEDS_GO = /^-test\.(?:v=test2json|gocoverdir|coverprofile|outputdir|bench=)/;
@@ -30,16 +34,16 @@ export interface Request extends Place {
 export interface Binary {
   readonly path: string;
   readonly args: readonly string[];
-  /** Those of its package. */
+  /** The folder of the binary's package. */
   readonly folder: string;
   readonly importPath: string;
 }
 
 export interface Build extends Pick<Toolchain, 'go' | 'variables' | 'ownRoot'> {
-  /** Those with which Go itself runs the tests with the gate. */
+  /** The arguments with which Go itself runs the tests with the gates. */
   readonly args: readonly string[];
   readonly roots: string;
-  /** Whether it is enough to run the binaries. */
+  /** Whether running the kept binaries can replace running Go. */
   readonly canRepeat: boolean;
   readonly binaries: readonly Binary[];
   /** Go's lines about the packages without tests. */
@@ -141,7 +145,7 @@ async function binariesIn(kept: string, go: string, place: Place): Promise<Binar
   const paths = new Map(output.split('\n').map((line) => [line.split('\t')[0], line.split('\t')[1]]));
   return calls.map((call) => {
     const importPath = paths.get(call.folder) ?? 'command-line-arguments';
-    // A process is named after its binary.
+    // A process is named after its binary, so binaries with the same name are renamed after their import paths.
     const isUnique = calls.every((other) => other === call || basename(other.path) !== basename(call.path));
     const path = isUnique
       ? call.path

@@ -1,4 +1,4 @@
-/** Starts Go. */
+/** Runs a `go` command while test binaries are being built, and collects its output and exit status. */
 
 import { spawn } from 'node:child_process';
 
@@ -8,7 +8,7 @@ export interface Place {
 }
 
 export interface Ending {
-  /** Both streams, in their order. */
+  /** Standard output and standard error, in the order in which they were written. */
   readonly output: string;
   readonly status: number | null;
 }

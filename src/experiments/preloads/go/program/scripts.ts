@@ -1,4 +1,8 @@
-/** The scripts with which `go-test.sh` runs a build. They use its variables and its function `_run`. */
+/**
+ * Generates the shell scripts with which `go-test.sh` runs built test binaries and prints what `go test` would. The
+ * scripts use the variables of `go-test.sh` and its function `_run`. Gates are calls, compiled into Go's standard
+ * library, that log an operation and can delay it.
+ */
 
 import { writeFileSync } from 'node:fs';
 import { FILES, VARIABLES } from '../protocol.ts';
@@ -10,7 +14,7 @@ function quote(...words: readonly string[]): string {
   return words.map((word) => `'${word.replaceAll("'", "'\\''")}'`).join(' ');
 }
 
-/** Tells the core which command runs, and gives the gate its plan. */
+/** The first lines of a script: they log which command runs, and give the gates their plan of where to wait. */
 function opening({ roots }: Build, key: string): string[] {
   return [
     `printf 'runner\\0\\0\\0\\0\\0%s\\n' ${quote(key)} >>"$_system/${FILES.log}"`,
@@ -19,12 +23,15 @@ function opening({ roots }: Build, key: string): string[] {
   ];
 }
 
-/** Runs a kept binary with the arguments of the one without gates. */
+/** A script that runs a kept binary with the arguments that Go gave to the binary without gates. */
 export function scriptOfBinary(build: Build, { path }: Binary, key: string): string {
   return [...opening(build, key), 'shift', `exec ${quote(path)} "$@"`, ''].join('\n');
 }
 
-/** Also writes the file of each binary. */
+/**
+ * A script that stands in for the whole `go test`. Also writes a `.sh` file with the folder and arguments of each
+ * binary.
+ */
 export function scriptOfTests(build: Build, key: string): string {
   const { binaries, parallel, showsPasses, hasList } = build;
   if (!build.canRepeat) {

@@ -1,4 +1,7 @@
-/** The release of Go that a command uses, which its `go.mod` may have chosen. */
+/**
+ * Finds the release of Go that a command uses, which its `go.mod` may have chosen, and a `GOROOT` to which `-overlay`
+ * can add the gates. Gates are calls, compiled into Go's standard library, that log an operation and can delay it.
+ */
 
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, symlinkSync } from 'node:fs';
@@ -13,10 +16,10 @@ const NAMES = ['GOROOT', 'GOMODCACHE', 'GOVERSION', 'GOFLAGS', 'GOOS', 'GOHOSTOS
 
 export interface Toolchain {
   readonly version: string;
-  /** As Go has it, and the one to lay the gate over. */
+  /** `ownRoot` is the `GOROOT` that Go reports. `root` is the same folder, or a link to it, for the overlay. */
   readonly ownRoot: string;
   readonly root: string;
-  /** How to start it so that it has that root. */
+  /** The program and variables that start Go with `root` as its `GOROOT`. */
   readonly go: string;
   readonly variables: NodeJS.ProcessEnv;
   readonly flags: readonly Flag[];
@@ -38,7 +41,10 @@ export async function findToolchain(go: string, place: Place, spare: string): Pr
   return { ...found, root, go: join(root, 'bin/go'), variables: { GOROOT: root, GOTOOLCHAIN: 'local' } };
 }
 
-/** A link that stays lets Go's cache keep the build. @throws if there is none */
+/**
+ * A lasting folder for the links, since Go's cache keeps a build only while its paths stay the same.
+ * @throws if the cache is off
+ */
 function cacheFolder(): string {
   const { folder, limitBytes } = cacheSettings();
   if (folder === undefined || limitBytes === 0) throw new Error('the cache is off');
@@ -53,7 +59,9 @@ function linkTo(target: string, folder: string): string {
   return link;
 }
 
-/** For the gate: the folder of each start of an import path, by which `-trimpath` names files. */
+/**
+ * Pairs of an import path and its folder, with which the gates resolve the file names that `-trimpath` has shortened.
+ */
 export async function rootsOf({ go, root }: Toolchain, place: Place): Promise<string> {
   const { output, status } = await run([go, 'list', '-m', '-f', '{{.Path}}\t{{.Dir}}'], place);
   const modules = (status === 0 ? output.split('\n') : [])
