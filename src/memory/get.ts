@@ -100,7 +100,7 @@ export interface ModuleHealth {
 export async function moduleHealth(path: string, nowMs = Date.now()): Promise<ModuleHealth> {
   const module = modulePath(path);
   const found = await readMemory(({ db }) => {
-    const seqs = findLatest(db, { module, nowMs }, MAX_SESSIONS + 1);
+    const seqs = findLatest(db, { module, nowMs });
     return { memories: findBySeq(db, seqs.slice(0, MAX_SESSIONS)), total: seqs.length };
   });
   if (found === undefined || found.value.total === 0) {

@@ -72,6 +72,14 @@ describe('creating a memory', () => {
     await expect(moduleHealth('distribution.ts')).rejects.toThrow(/No memory is linked/);
   });
 
+  it('counts all memories of a module, also those that it does not return', async () => {
+    temporaryMemory();
+    for (let i = 0; i < 55; i++)
+      await createMemory({ content: { module: 'src/claim.ts', issue: `case ${i}` } });
+    const { total, memories } = await moduleHealth('claim.ts');
+    expect([total, memories.length]).toEqual([55, 50]);
+  });
+
   it('understands a session given as JSON', async () => {
     temporaryMemory();
     const { memory } = await createMemory({

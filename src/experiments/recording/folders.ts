@@ -65,15 +65,7 @@ export class Folders implements Sink {
       return;
     }
     const own = isRepeated
-      ? [
-          ...Object.values(SUBFOLDERS),
-          'plain',
-          'tried',
-          'watched',
-          'failure-*',
-          `${RESUMED}*`,
-          `${SEARCH_FILE}*`,
-        ]
+      ? [...Object.values(SUBFOLDERS), 'plain', 'tried', 'failure-*', `${RESUMED}*`, `${SEARCH_FILE}*`]
       : [RECORDING_MANIFEST, '*.log', '*.jsonl', RUN_FILES];
     // In a folder that the user made, git ignores only the recording's files, since other files may be added later.
     this.#ignored = createEmpty(path) ? ['*'] : [GIT_IGNORE, ...own].map((name) => `/${name}`);

@@ -154,7 +154,7 @@ export function replacedBy(db: Database, id: string): string[] {
 }
 
 /** Row numbers of the memories that pass a filter, newest first. */
-export function findLatest(db: Database, filter: MemoryFilter, limit: number): number[] {
+export function findLatest(db: Database, filter: MemoryFilter, limit: number = NO_LIMIT): number[] {
   const { sql, params } = filterClause(filter);
   const query = `SELECT m.seq FROM memories m WHERE ${sql} ORDER BY m.created_ms DESC, m.seq DESC LIMIT ?`;
   return db.column(query, ...params, limit).map(Number);

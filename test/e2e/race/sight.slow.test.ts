@@ -60,7 +60,7 @@ describe('files', () => {
       repeated: 5,
       outcome: { observed: '1' },
     });
-    expect(findings[0].sequence.at(-1)).toMatch(/^a {2}write.* \(test\/e2e\/race\/sight.test.ts:\d+\)$/);
+    expect(findings[0].sequence.at(-1)).toMatch(/^a {2}write.* \(test\/e2e\/race\/sight.slow.test.ts:\d+\)$/);
   });
 
   it.each([

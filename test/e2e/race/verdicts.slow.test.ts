@@ -400,7 +400,7 @@ describe('a race is incomplete', () => {
     const { verdict, text } = await reportOf({
       setup: () => one.flushdb(),
       operations: { a: () => add(one), b: () => add(two) },
-      observe: () => void one.get('n'),
+      observe: async () => void (await one.get('n')),
     });
     expect([verdict, text]).toEqual(['incomplete', expect.stringContaining('observe gave undefined')]);
   });
