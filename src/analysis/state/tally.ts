@@ -1,6 +1,10 @@
 /**
- * Counts the differences between snapshots, and keeps the first few for the answer. The relation of a
- * difference says how the values relate, for example that a node is behind (`relation.ts`).
+ * Counts the differences that `compare_state` finds between *snapshots* (the state of each node), and keeps the most
+ * telling ones for the answer. Nodes are numbered in the order of their snapshots.
+ *
+ * A difference has a `path` into the snapshots and a *side* for each node, with that node's value. Its *scope* is the
+ * nearest enclosing object that has a version. Its *relation* is what those versions show, for example that a node is
+ * behind, and a *caveat* qualifies the relation (`relation.ts`).
  */
 
 import { increment } from '#common/counting';
@@ -19,7 +23,7 @@ export class DifferenceTally {
   /** The number of differences by the last name in their paths. */
   readonly fields = new Map<string, number>();
   total = 0;
-  /** How many of the differences are in versions alone. */
+  /** The number of differences in which the data is equal and only the versions differ. */
   versionsOnly = 0;
   /**
    * Whether a node was found behind, and whether versions were found equal, without a vector clock to rule
@@ -27,15 +31,18 @@ export class DifferenceTally {
    */
   isBehindByCounter = false;
   isEqualByCounter = false;
-  /** How many differences are between different objects. */
+  /** The number of differences between objects that are no replicas of each other, as their unique ids show. */
   unrelated = 0;
   /** How many differences are in lists of objects that were compared by position. */
   positional = 0;
-  /** The group of each node, named after its first member. */
+  /** For each node, the lowest-numbered node that has agreed with it in every difference so far. */
   #groups: number[];
+  /** The kept differences: a list for each relation, most telling first, and a last list for expected differences. */
   readonly #byRank: StateDifference[][] = [...RELATIONS, 'version-only'].map(() => []);
   readonly #kept: number;
-  /** Snapshots of a single row need no key. */
+  /**
+   * Whether a snapshot is a list of several rows. A single row is matched with certainty, so it is not `positional`.
+   */
   readonly #hasRows: boolean;
 
   /** @param kept how many differences to keep */
@@ -54,6 +61,7 @@ export class DifferenceTally {
     this.total++;
     if (isVersion) this.versionsOnly++;
     if (caveat === 'unrelated') this.unrelated++;
+    // A number in a path is a position in a list. The position counts if the item there is an object or a list.
     if (
       path.some(
         (step, i) =>
@@ -72,7 +80,7 @@ export class DifferenceTally {
     const name = path.at(-1);
     if (typeof name === 'string' && (this.fields.size < MAX_FIELDS_COUNTED || this.fields.has(name)))
       increment(this.fields, name);
-    // Different objects always differ in their metadata.
+    // Objects that are no replicas of each other always differ in their metadata.
     const isExpected = isVersion || (caveat === 'unrelated' && name === 'metadata');
     const ranked = this.#byRank[isExpected ? RELATIONS.length : RELATIONS.indexOf(relation)];
     if (ranked !== undefined && ranked.length < this.#kept) ranked.push(difference);
@@ -91,6 +99,7 @@ export class DifferenceTally {
     return groups.sort((a, b) => b.length - a.length);
   }
 
+  /** Splits each group whose nodes have different values in this difference. */
   #split({ sides }: StateDifference): void {
     const before = this.#groups;
     const values: unknown[] = [];

@@ -8,9 +8,11 @@ import { type Counts, joinMessage, MESSAGE_LINES, type TestFailure } from './res
 import { countsIn, type Label } from './totals.ts';
 
 export class RunState {
+  /** The sums of the counts in the runner's summaries, by label, such as `passed` or `failed`. */
   readonly #totals: Partial<Record<Label, number>> = {};
   /** The errors outside tests, under the name of the package that they are about. */
   readonly #reasons = new Map<string, { lines: Set<string>; line: number }>();
+  /** The package that the output named last. Errors that name no package belong to it. */
   #package = '';
   #failure: TestFailure | undefined;
   /** The number of runs that began and have not ended. Several runs may overlap in one log. */
@@ -25,6 +27,7 @@ export class RunState {
     this.goOn();
   }
 
+  /** Notes that a run is in progress, without counting a new run. */
   goOn(): void {
     this.#phase = 'running';
   }
@@ -34,6 +37,7 @@ export class RunState {
     this.#phase = 'ended';
   }
 
+  /** Notes that the build tool reported success, so the errors that it printed before were not fatal. */
   passBuild(): void {
     this.#hasBuildPassed = true;
     this.#reasons.clear();
@@ -58,7 +62,11 @@ export class RunState {
     this.#results++;
   }
 
-  /** @returns the label of the last count */
+  /**
+   * Adds the counts of a summary line, such as `2 failed, 5 passed`.
+   * @param total the number of all tests, if the runner's pattern captured it separately
+   * @returns the label of the last count
+   */
   addTotals(text: string, total: string | undefined): Label | undefined {
     const counts = countsIn(text).filter(([label]) => label !== 'total' || total === undefined);
     if (total !== undefined) counts.unshift(['total', Number(total)]);
@@ -87,6 +95,7 @@ export class RunState {
     return this.#phase !== 'unseen';
   }
 
+  /** Whether the output is whole: all planned results came, or every run ended and its totals add up. */
   get isComplete(): boolean {
     if (this.#results === this.#planned) return true;
     const { total = 0, passed = total, failed = 0, skipped = 0 } = this.#totals;
@@ -121,6 +130,7 @@ export class RunState {
       counts.passed = passed + (isFlakyApart ? flaky : 0);
       Object.assign(counts, { skipped, flaky, reruns: Math.max(reruns, counted.reruns) });
     }
+    // A build that passed without running tests counts as a result of its own.
     counts.passedBuilds = Number(this.#hasBuildPassed && counts.passed + counts.failed === 0);
     return counts;
   }

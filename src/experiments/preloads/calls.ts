@@ -1,6 +1,7 @@
 /**
  * Describes the calls that a preload reports: file operations, SQLite statements and child programs. Each call gets its
- * words (the text in `wire.log`) and its keys (the files or tables that it reads or writes).
+ * words (the text in `wire.log`) and its keys (the files or tables that it reads or writes). A preload is the module
+ * that dsdebug loads into each Node.js and Python process to report and delay its operations.
  */
 
 import { hash, randomUUID } from 'node:crypto';

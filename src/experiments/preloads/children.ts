@@ -1,6 +1,7 @@
 /**
  * Computes the environment variables that a child program needs so that it and its descendants load their preloads.
- * Both the `dsdebug` process and the preload for Node.js use this file.
+ * Both the `dsdebug` process and the preload for Node.js use this file. A preload is the module that dsdebug loads into
+ * each Node.js and Python process to report and delay its operations.
  */
 
 import { basename } from 'node:path';

@@ -1,6 +1,7 @@
 /**
  * Rewrites a command where environment variables alone would not load the preload, as for `python -I` or `env
- * PYTHONPATH=. pytest`. Both the `dsdebug` process and the preload for Node.js use this file.
+ * PYTHONPATH=. pytest`. Both the `dsdebug` process and the preload for Node.js use this file. A preload is the module
+ * that dsdebug loads into each Node.js and Python process to report and delay its operations.
  */
 
 import { basename } from 'node:path';

@@ -1,7 +1,8 @@
 /**
  * Turns the reports of one process's preload into events, and answers each report once no fault holds it. A link is a
  * socket connection that the process has opened. A call is a file operation, an SQLite statement or a child program. A
- * step moves no data, as when a timer is armed. `protocol.ts` defines the reports and answers.
+ * step moves no data, as when a timer is armed. `protocol.ts` defines the reports and answers. A preload is the module
+ * that dsdebug loads into each Node.js and Python process to report and delay its operations.
  */
 
 import type { Actor, Event, EventFacts } from '../events/event.ts';

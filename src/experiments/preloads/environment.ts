@@ -1,4 +1,7 @@
-/** Builds the environment in which the programs of a system load the preloads. The user's own values are kept. */
+/**
+ * Builds the environment in which the programs of a system load the preloads. The user's own values are kept. A preload
+ * is the module that dsdebug loads into each Node.js and Python process to report and delay its operations.
+ */
 
 import { fileURLToPath } from 'node:url';
 import { builtFile } from '#common/package-files';

@@ -1,4 +1,7 @@
-/** Creates the folder for the gate, which is the Unix socket to which the preloads report. */
+/**
+ * Creates the folder for the gate, which is the Unix socket to which the preloads report. A preload is the module that
+ * dsdebug loads into each Node.js and Python process to report and delay its operations.
+ */
 
 import { tmpdir } from 'node:os';
 import { resolve } from 'node:path';

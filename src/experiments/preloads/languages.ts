@@ -1,6 +1,7 @@
 /**
  * Describes the languages that have a preload, and how each loads it. Both the `dsdebug` process and the preload for
- * Node.js use this file.
+ * Node.js use this file. A preload is the module that dsdebug loads into each Node.js and Python process to report and
+ * delay its operations.
  */
 
 import { basename } from 'node:path';

@@ -1,5 +1,6 @@
 /**
- * Manages the store: the cache folder that holds the launchers, the scripts that restore a preload (`launchers.ts`).
+ * Manages the store: the cache folder that holds the launchers, the scripts that restore a preload (`launchers.ts`). A
+ * preload is the module that dsdebug loads into each Node.js and Python process to report and delay its operations.
  */
 
 import { createHash } from 'node:crypto';

@@ -1,6 +1,7 @@
 /**
  * Decides which paths the preloads do not report, and which file operations are writes. The preloads have no such rules
- * of their own: they ask for the policy when they start.
+ * of their own: they ask for the policy when they start. A preload is the module that dsdebug loads into each Node.js
+ * and Python process to report and delay its operations.
  */
 
 import { constants } from 'node:fs';

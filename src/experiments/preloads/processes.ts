@@ -1,6 +1,7 @@
 /**
  * Tracks the processes that have a preload, and gives them names that are the same in every run: two processes of
- * `agent.mjs` are `agent` and `agent-2`.
+ * `agent.mjs` are `agent` and `agent-2`. A preload is the module that dsdebug loads into each Node.js and Python
+ * process to report and delay its operations.
  */
 
 import { programName, programWord, UNNAMED } from '#formats/files/program-name';

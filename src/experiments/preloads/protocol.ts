@@ -1,5 +1,7 @@
 /**
- * What a preload and the core say to each other. A preload only reports and waits; the core decodes and decides.
+ * What a preload and the core say to each other. A preload is the module that dsdebug loads into each Node.js and
+ * Python process, and only reports and waits. The core is the dsdebug process, which decodes and decides. The gate is
+ * the Unix socket on which the core listens.
  *
  * Each thread opens a Unix socket of its own, to the gate that `settings.ts` names. It writes a report as one line of JSON, and
  * then blocks until it has read one byte, the `Answer`. So all reports of a system have one order, and an operation that

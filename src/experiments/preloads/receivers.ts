@@ -1,4 +1,7 @@
-/** Names the process at the other end of a link, which is a connection that a process with a preload has opened. */
+/**
+ * Names the process at the other end of a link, which is a connection that a process with a preload has opened. A
+ * preload is the module that dsdebug loads into each Node.js and Python process to report and delay its operations.
+ */
 
 import { BlockList, isIP, isIPv6 } from 'node:net';
 import { hostname, networkInterfaces } from 'node:os';

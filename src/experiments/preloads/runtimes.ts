@@ -1,6 +1,7 @@
 /**
  * Works out from the command line of Node.js or Python whether the preload can load, and works around `python -I`.
- * `launcher.sh` makes the same decisions.
+ * `launcher.sh` makes the same decisions. A preload is the module that dsdebug loads into each Node.js and Python
+ * process to report and delay its operations.
  */
 
 import { type Language, languageOf, PYTHON } from './languages.ts';
@@ -8,6 +9,7 @@ import type { Preload } from './settings.ts';
 
 const PERMISSION = '--permission';
 const EVAL_OPTIONS = ['-e', '-p', '-pe', '--eval', '--print'];
+/** The script that loads the preload into an isolated Python (see `withStarter`), relative to the preloads' folder. */
 export const STARTER = '/python/isolated.py';
 /**
  * Matches a group of Python's options: flags without a value, then perhaps an option with its value, as in `-Impip`.

@@ -1,6 +1,7 @@
 /**
  * Turns the operations of the thread in which `dsdebug` itself runs into events, for tests that use the library. The
- * modules of the preload for Node.js report by function calls here, and not over a socket.
+ * modules of the preload for Node.js report by function calls here, and not over a socket. A preload is the module that
+ * dsdebug loads into each Node.js and Python process to report and delay its operations.
  */
 
 import { createRequire } from 'node:module';

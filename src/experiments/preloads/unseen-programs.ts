@@ -1,4 +1,8 @@
-/** Finds the programs that ran without their preload. */
+/**
+ * Finds the programs that ran without their *preload*, the module that dsdebug loads into each Node.js and Python
+ * process to report and delay its operations. The user is told about these programs, because no race can be found in
+ * them. A preload is loaded through an environment variable: `NODE_OPTIONS` or `PYTHONPATH`.
+ */
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,7 +17,14 @@ import { NOTE_PREFIX } from './protocol.ts';
 import { obstacleOf, runsProgram, STARTER } from './runtimes.ts';
 import { loadsPreload } from './settings.ts';
 
-/** Says why a sampled process ran without its preload. Returns undefined if nothing kept the preload from loading. */
+/**
+ * Says why a sampled process ran without its preload. Returns undefined if nothing kept the preload from loading, or if
+ * the process needs none. The `cause` is:
+ * - `isolated` or `permission`: an option such as `python -I` or `node --permission` blocks the preload
+ * - `user`: the process runs as another user
+ * - `removed`: the variable is unset or empty
+ * - absent, which means `replaced`: the variable has a value that does not load the preload
+ */
 export function whyUnloaded(sample: ProcessSample): UnseenProgram | undefined {
   const { file, argv, env, uid } = sample;
   const language = languageOf(file);
@@ -24,11 +35,16 @@ export function whyUnloaded(sample: ProcessSample): UnseenProgram | undefined {
   const cause = obstacleOf(language, language === NODE ? [...argv, ...value.split(' ')] : argv);
   if (cause) return { ...program, cause };
   if (uid && uid !== process.geteuid?.()) return { ...program, cause: 'user' };
+  // `STARTER` is the end of the path of dsdebug's script that loads the preload into a Python run with `-I`.
   if (loadsPreload(language, value) || argv.some((word) => word.endsWith(STARTER))) return undefined;
   return value === '' ? { ...program, cause: 'removed' } : program;
 }
 
-/** A runtime that is too old, or whose preload fails, leaves a file beside the gate: the cause, a detail and its command line, separated by NUL. */
+/**
+ * Reads the *notes* of a run. A runtime that is too old (`version`), or whose preload throws (`failed`), cannot report
+ * and leaves a note instead: a file with the cause, a detail and the command line, separated by NUL.
+ * @param folder the folder of the Unix socket on which dsdebug receives the preloads' reports
+ */
 export function readNotes(folder: string): UnseenProgram[] {
   const names = (orUndefined(() => readdirSync(folder)) ?? []).filter((name) => name.startsWith(NOTE_PREFIX));
   return names.flatMap((name) => {

@@ -20,11 +20,17 @@ export interface FileEntry {
   id: string;
   root: string;
   /**
-   * `elsewhere`: the user shared the memory, and its file was last seen on another branch. `missing`: the file is gone.
-   * `deleted`: the user deleted the memory, whatever the file says.
+   * - `present`: the checkout has the memory's file.
+   * - `elsewhere`: the user shared the memory, and its file was last seen on another branch.
+   * - `missing`: the file is gone.
+   * - `tombstone`: the file is a tombstone that came from the repository, as when a teammate deleted the memory.
+   * - `deleted`: this user deleted the memory, whatever the file says.
    */
   state: 'present' | 'elsewhere' | 'missing' | 'tombstone' | 'deleted';
-  /** Changes whenever the file or the feedback on the memory changes. */
+  /**
+   * Changes whenever the file or the feedback on the memory changes. A `deleted` entry needs no real stamp, so there
+   * the word `tombstone` marks that the file has been replaced by a tombstone (see `noteTombstone`).
+   */
   stamp: string;
   /** A hash of the file and the edits. */
   version: string;
@@ -117,15 +123,15 @@ export function sharingOf(db: Database, id: string): 'private' | 'shared' | 'del
 }
 
 /**
- * Whether a memory came only from a repository: the user did not create, import or share it. Throws for schema version
- * 1.
+ * Whether a memory came only from a repository: the user did not create, import or share it. Throws for a database of
+ * schema version 1, which has no `shared_files`.
  */
 export function isSharedByOthers(db: Database, id: string): boolean {
   const sql = `SELECT 1 FROM history WHERE memory_id = ? AND action IN ('created', 'imported', 'shared')`;
   return sharingOf(db, id) === 'shared' && db.value(sql, id) === undefined;
 }
 
-/** Whether a repository says that a memory was deleted. Throws for schema version 1. */
+/** Whether a repository says that a memory was deleted. Throws for a database of schema version 1. */
 export function hasTombstone(db: Database, id: string): boolean {
   return db.value(`SELECT 1 FROM shared_files WHERE id = ? AND state = 'tombstone'`, id) !== undefined;
 }
@@ -156,6 +162,11 @@ export function hasOtherVersion(db: Database, id: string, root: string, version:
   return Boolean(known) && known !== version;
 }
 
+/**
+ * Records that the file of a memory which the user deleted is now a tombstone on `branch`, so that no sync writes the
+ * tombstone again. The state stays `deleted`, since the state `tombstone` is for deletions that came from the
+ * repository. The stamp serves as the flag that `tombstoneBranch` looks for.
+ */
 export function noteTombstone(db: Database, id: string, root: string, branch: string): void {
   saveEntry(db, { id, root, branch, state: 'deleted', stamp: 'tombstone', version: '' });
 }
@@ -200,7 +211,9 @@ export function recordEdits(db: Database, before: MemoryRecord, after: MemoryRec
         from: baseOf(name),
       },
     );
-    // A judgment rests on the claim that the user saw, and a new claim on the judgment, so those get a base too.
+    // `CLAIM` is the fields that state an explanation (title, content), and `JUDGMENT` is the fields that say whether
+    // it held (status, outcome). An edit in either group also saves the bases of the other group. The merge can then
+    // notice that the user refuted a text that a teammate has since rewritten, or the reverse.
     for (const seen of CLAIM.includes(name) ? JUDGMENT : JUDGMENT.includes(name) ? CLAIM : [])
       db.run(
         `UPDATE shared_files SET edits = json_set(edits, @base, json(@from))

@@ -1,8 +1,9 @@
 /**
- * Prepares metric series for analysis. A counter is a running total, which says little until it becomes a rate. Many
- * files do not declare their counters, so these are recognized by name and values. A reset is a counter's fall when its
- * process restarts. A delta counts the events since the previous point. A thinned series has had points dropped to
- * bound memory.
+ * Turns a metric *series* (the recorded values of one quantity) into a *signal*, the form that is analyzed. A *counter*
+ * is a running total, which says little until it becomes a rate. Many files do not declare their counters, so counters
+ * are also recognized by name and values. A *reset* is a counter's fall when its process restarts. A *delta* is a
+ * series whose points each count the events since the previous point. A *thinned* series has had points dropped to
+ * bound memory, and keeps the minimum and maximum that each remaining point stands for.
  */
 
 import { countBelow } from '#common/binary-search';
@@ -11,7 +12,7 @@ import { median } from '#common/statistics/quantile';
 import { counterHintOf, isTimeSince, meaningOf, type Role, roleOfSeries } from './metric-names.ts';
 import type { Reset, Series, Thinned } from './series.ts';
 
-/** Values without missing ones, and their times. */
+/** The values of a series and their times. Missing values are left out. */
 export interface Points {
   readonly times: Float64Array;
   readonly values: Float64Array;
@@ -21,6 +22,7 @@ export interface Points {
 /** A series as it is analyzed: a counter has become its rate per second, or per row if it has no times. */
 export interface MetricSignal extends Points {
   readonly series: Series;
+  /** What the metric measures, such as errors or latency. */
   readonly role: Role;
   readonly isRate: boolean;
   /** Set for a running count of restarts, which is analyzed as recorded, and for values that are points in time. */
@@ -28,7 +30,10 @@ export interface MetricSignal extends Points {
   /** The values as recorded. */
   readonly recorded: Points;
   readonly resets: readonly Reset[];
-  /** The change that one event makes, if the series counts events; else 0. */
+  /**
+   * The change in `values` that one event makes: 1 for a count, or 0.1 for the rate of a counter that is sampled every
+   * 10 s. It is 0 if the recorded values are not all integers.
+   */
   readonly quantum: number;
 }
 
@@ -84,7 +89,10 @@ function finitePoints({ times, values, thinned }: Series): Points {
   };
 }
 
-/** A count per interval may rise this often in a row during an incident, so an ambiguous name needs this many rises. */
+/**
+ * A count per interval may rise many times in a row during an incident, and so look like a counter. A series whose name
+ * could mean either needs this many rises to be taken for a counter.
+ */
 const MAX_CHANCE_RISES = 12;
 
 /** Whether the name suits a counter and the values only rise, except for rare falls to less than half. */
@@ -105,13 +113,14 @@ const TICKS = [1000, 10, 1];
 /** An uptime keeps the pace of the clock to within this share, over at least this many points. */
 const PACE = { tolerance: 0.05, points: 8 };
 
-/** Whether a series is the time since some event: it keeps the pace of the clock, but for one reset. */
+/** Whether a series is the time since some event: it grows as fast as the clock, and has at most one reset. */
 function isUptime({ metric, clock, kind }: Series, { times, values }: Points): boolean {
   if (clock === 'rows' || kind === 'delta' || values.length < PACE.points) return false;
   const { rises, falls } = movesOf(values);
   if (falls > 1 || rises < (values.length - 1 - falls) * (1 - PACE.tolerance) || !isTimeSince(metric))
     return false;
   const steps = [...values.keys()].filter((i) => (values[i] ?? 0) >= (values[i - 1] ?? Infinity));
+  // A pace is the milliseconds that pass per unit of the value. Both halves of the series must have the same tick.
   const paces = [steps.slice(0, steps.length >> 1), steps.slice(steps.length >> 1)].map((half) => {
     const gain = (column: Float64Array): number =>
       sumBy(half, (i) => (column[i] ?? 0) - (column[i - 1] ?? 0));
@@ -130,6 +139,7 @@ export function movesOf(values: ArrayLike<number>): { rises: number; falls: numb
   return { rises, falls };
 }
 
+/** The divisor of a rate's time: 1,000 ms for a rate per second, or 1 row for a series without times. */
 const timeUnit = (series: Series): number => (series.clock === 'rows' ? 1 : 1000);
 
 /** The rate over each interval, at its end. The interval of a reset has no known rate and is left out. */

@@ -1,8 +1,15 @@
 /**
- * The records that a reduced capture only counts. The source gives their number by node, template and bucket
- * of time. They are assigned to the kinds of the template's examples, and taken as evenly spread within a
- * bucket. A capture is logs fetched from a source such as Loki. It is reduced if it keeps only examples of
- * frequent lines. A kind is a group of similar records, and a row is a record that was kept.
+ * Estimates how many log records are missing from a reduced capture, and when they were written, so that a diagnosis
+ * can use the true rates.
+ *
+ * A *capture* is logs fetched from a source such as ClickHouse, in *steps* that each cover one interval of time. A
+ * capture is *reduced* if it stores only some records of a frequent *template* (the fixed words of a message). The
+ * stored records are the template's *examples*. The others are *omitted*: the source only counts them, by node,
+ * template and bucket of time.
+ *
+ * A *run* is the input under diagnosis, a *row* is the index of a stored record in the run's table, and a *kind* is a
+ * group of similar records. Omitted records are assigned to the kinds of their template's examples, and are taken as
+ * evenly spread within a bucket.
  */
 
 import { partitionPoint } from '#common/binary-search';
@@ -28,18 +35,19 @@ interface KindLog {
   readonly rows: Rows;
 }
 
-/** Omitted records of one kind and node. `count` has a fraction if a template is shared by several kinds. */
+/** The omitted records of one kind and node in one bucket. `count` has a fraction if several kinds share a template. */
 export interface Batch extends Period {
   readonly count: number;
-  /** Undefined if the source had too many templates to tell them apart. */
+  /** The kind of the records. Undefined if the source counted them without a template. */
   readonly log: KindLog | undefined;
   readonly node: NodeLog;
 }
 
-/** A run that is being opened. */
+/** The parts of a run that exist before its omitted records are read. */
 interface OpeningRun {
   readonly table: Table;
   readonly context: RunContext;
+  /** What the table holds besides logs, such as thread dumps. `aside.files` names the files without any log. */
   readonly aside: Aside;
   kindOf(row: number): KindLog;
   nodeOf(row: number): NodeLog;
@@ -50,13 +58,16 @@ interface RunWithOmitted extends OpeningRun {
   readonly omitted: Omitted;
 }
 
-/** The time that a record states may differ this much from the one that the source stores, apart from a constant offset. */
+/**
+ * The time that a record states may differ this much from the time that the source stores, apart from a constant
+ * offset.
+ */
 const JITTER_MS = 1_000;
 
 export class Omitted {
-  /** 0 unless the logs are reduced. */
+  /** The number of omitted records. It is 0 unless the capture is reduced. */
   readonly records: number;
-  /** The rows that stand for omitted records. */
+  /** The stored rows of the templates that have omitted records. */
   readonly examples: ReadonlySet<number>;
   readonly #batches: ReadonlyMap<KindLog | NodeLog | undefined, readonly Batch[]>;
   readonly #gaps: ReadonlyMap<NodeLog, readonly Period[]>;
@@ -88,7 +99,10 @@ export class Omitted {
     return before(period.endMs) - before(period.startMs);
   }
 
-  /** Like `within`, for the time between two successive rows of a node, which may be a real gap. */
+  /**
+   * Like `within`, for the time between two successive rows of a node. Returns 0 if the source says that the node
+   * logged nothing in that time.
+   */
   between(node: NodeLog, wait: Period): number {
     const isGap = this.#gaps
       .get(node)
@@ -97,8 +111,10 @@ export class Omitted {
   }
 }
 
-/** Returns the number of records that some batches have before a time, in logarithmic time. */
+/** Returns a function that counts the records of some batches before a given time, in logarithmic time. */
 function runningCount(batches: readonly Batch[]): (timeMs: number) => number {
+  // An edge is the start or end of a batch. After the loop, `count` is the number of records before the edge, `rate`
+  // the records per millisecond after it, and `open` the number of batches that cover the time after it.
   const edges = batches
     .flatMap((batch) => [
       { timeMs: batch.startMs, rate: batch.count / lengthOf(batch), open: 1, count: 0 },
@@ -119,12 +135,15 @@ function runningCount(batches: readonly Batch[]): (timeMs: number) => number {
   };
 }
 
-/** The part of a batch that lies in a period. */
+/** The number of a batch's records that lie in a period. */
 export function countIn(batch: Batch, period: Period): number {
   return (batch.count * Math.max(0, sharedMs(batch, period))) / lengthOf(batch);
 }
 
-/** The number of records that all rows of a kind in some period stand for. It is their own number unless the logs are reduced. */
+/**
+ * The number of stored and omitted records of a kind in a period.
+ * @param rows all stored rows of the kind in that period
+ */
 export function recordsOf({ table, omitted, kindOf }: RunWithOmitted, rows: Rows): number {
   if (omitted.records === 0 || rows[0] === undefined) return rows.length;
   const log = kindOf(rows[0]);
@@ -137,7 +156,12 @@ export function allRecords({ rows, omitted }: RunWithOmitted): number {
   return rows.length + omitted.records;
 }
 
-/** The rows of a kind whose numbers are typical of their time. Among omitted records, a row that stands for none was chosen for being rare. */
+/**
+ * Selects the rows of a kind that are a fair sample for statistics on their values, such as durations. A kind may span
+ * several of the source's templates, and a rare template is stored in full while a frequent template keeps only
+ * examples. The rare rows would then be overrepresented, so only the examples are returned for the periods in which the
+ * kind has omitted records.
+ */
 export function unbiasedRows({ table, omitted }: RunWithOmitted, log: KindLog, rows: Rows): Rows {
   if (omitted.of(log).length === 0) return rows;
   const isThinned = unionOf(omitted.of(log));
@@ -161,6 +185,7 @@ export async function readOmitted(run: OpeningRun): Promise<Omitted> {
         lines
           .flatMap((line) => rowAt(run, file, firstLine + line) ?? [])
           .filter((row) => run.table.timeOf(row) > 0);
+      // All lines of a step are from one node, so the step's first row with a time identifies the node.
       const [anchor] = rowsAt(Array.from({ length: step.lines }, (_, line) => line));
       if (anchor !== undefined) {
         const node = run.nodeOf(anchor);
@@ -187,7 +212,10 @@ function rowAt({ table }: OpeningRun, { firstRow, endRow }: TableFile, line: num
   return row < endRow && table.line[row] === line ? row : undefined;
 }
 
-/** How far the times in the text are ahead of the stored ones. The first record of each template is always fetched. */
+/**
+ * How far the times in the records' text are ahead of the times that the source stores, as with a time zone. The first
+ * record of each template is always fetched, so its two times can be compared.
+ */
 function offsetOf(
   { table }: OpeningRun,
   examples: readonly { series: OmittedTemplate; rows: number[] }[],
@@ -198,6 +226,7 @@ function offsetOf(
   return offsets.length > 0 ? median(offsets) : 0;
 }
 
+/** Divides the omitted records of one template among kinds, in proportion to the kinds of the example `rows`. */
 function batchesOf(
   run: OpeningRun,
   { startMs, bucketMs }: StepCounts,

@@ -1,6 +1,7 @@
 /**
  * Assembles the answer of `reconstruct_trace` as a *page* of plain text: a *verdict* that sums it up, sections of rows,
- * and closing lines with follow-up calls.
+ * and closing lines with follow-up calls. If not all rows fit in the answer, each section gets rows in proportion to
+ * its `weight`.
  */
 
 import { distinct } from '#common/collections';

@@ -1,6 +1,7 @@
 /**
  * The text answer of `reconstruct_trace` for one trace: the *verdict*, a few sentences on what failed and where the
- * time went, and the sections below it. The *key spans* are the few spans that explain the trace.
+ * time went, and the sections below it. The *key spans* are the few spans that explain the trace. If not all rows fit
+ * in the answer, each section gets rows in proportion to its `weight`.
  */
 
 import { distinct, maxBy } from '#common/collections';

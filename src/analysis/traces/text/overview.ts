@@ -1,6 +1,7 @@
 /**
  * The text answer of `reconstruct_trace` for several traces: the *verdict* that sums them up, the failed and slow
- * traces, where errors began, the totals by operation, and the tree of the top trace.
+ * traces, where errors began, the totals by operation, and the tree of the top trace. If not all rows fit in the
+ * answer, each section gets rows in proportion to its `weight`.
  */
 
 import { distinct, firstOfEach, maxBy, memoize } from '#common/collections';

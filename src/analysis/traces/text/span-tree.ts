@@ -1,6 +1,7 @@
 /**
  * Prints the tree of a trace as rows of text, one for each span or group of repeated spans. If not all rows fit, those
- * with errors or with time on the *critical path* (the chain of spans that the trace waited for) are kept first.
+ * with errors or with time on the *critical path* (the chain of spans that the trace waited for) are kept first. The
+ * tree is one section of the answer, and its `weight` sets its share of the rows.
  */
 
 import { distinct, memoize } from '#common/collections';

@@ -1,6 +1,7 @@
 /**
  * The sections of the text answer of `reconstruct_trace` that go beyond one span tree: suspect services, AI agents,
- * clock skew, and *flows* (the messages between services).
+ * clock skew, and *flows* (the messages between services). If not all rows fit in the answer, each section gets rows in
+ * proportion to its `weight`.
  */
 
 import type { RowOf } from '#common/answer-fields';

@@ -1,6 +1,9 @@
 /**
- * The text answer of `reconstruct_trace` for logs with vector clocks: a *verdict* that sums them up, and sections. An
- * *execution* is one run of the system, and a *motif* is a pattern of messages, such as a broadcast.
+ * The text answer of `reconstruct_trace` for logs with vector clocks: a *verdict* that sums them up, and sections of
+ * rows. An *execution* is one run of the system, and a *motif* is a pattern of messages, such as a broadcast. A
+ * *violation* is a clock that breaks the rules of vector clocks, and a *gap* is events that are missing from the log.
+ *
+ * `label(text, n)` puts text from the log on one line, sanitizes it and cuts it to `n` characters (80 by default).
  */
 
 import { sumBy } from '#common/counting';
@@ -11,7 +14,9 @@ import type { CausalOrder } from '../causality/causal-order.ts';
 import { label } from '../render/layout.ts';
 import { listSection, type Section } from './section.ts';
 
+/** A row names at most this many hosts, and counts the rest. */
 const MAX_HOSTS = 12;
+/** Each motif's key in the answer, with its singular and plural wording. */
 const MOTIFS = [
   ['request_response', 'request with a response', 'requests with a response'],
   ['broadcast', 'broadcast', 'broadcasts'],
@@ -28,6 +33,7 @@ export function describeCausality(
     executions.length > 1 ? `${name ? label(name) : `execution ${i + 1}`}: ` : '';
   const rowsOf = (describe: (execution: ExecutionAnswer) => string[]): string[] =>
     executions.flatMap((execution, i) =>
+      // A row may quote several hosts and events, so it gets 600 characters, where a host's name gets 40.
       describe(execution).map((row) => prefixOf(execution, i) + label(row, 600)),
     );
   const violations = rowsOf(({ violations: all = [] }) => all.map(({ summary }) => summary));
@@ -57,6 +63,8 @@ export function describeCausality(
   ];
   return {
     verdict: verdict.filter(Boolean).join(' '),
+    // The numbers are weights. If not all rows fit in the answer, the sections get rows in this proportion: 6
+    // violations for every 3 gaps, 5 rows of causal order and 3 differences. Violations matter most.
     sections: [
       list('Violations of the clock rules', 'violation', 6, violations),
       list('Gaps', 'gap', 3, gaps),
@@ -79,6 +87,7 @@ function describeExecution(execution: ExecutionAnswer): string[] {
   ];
 }
 
+/** Rows for the hosts and events that only one of two compared executions has. `between` holds the two names. */
 function describeDifferences({ between = [], ...only }: ExecutionDifferences): string[] {
   const sides = [
     [only.hosts_only_in_first, only.events_only_in_first],

@@ -17,7 +17,7 @@ import { after, apply, field, wrap } from './wrap.ts';
 
 type ChildProcess = Record<'pid' | 'stdin' | 'stdout' | 'stderr' | 'exitCode' | 'signalCode', unknown>;
 
-/** @param exports those of `node:child_process` */
+/** @param exports the exports of `node:child_process` */
 export function watchPipes(exports: unknown): void {
   after(field(field(exports, 'ChildProcess'), 'prototype'), 'spawn', (_result, self) => {
     const child = self as ChildProcess;
@@ -26,15 +26,21 @@ export function watchPipes(exports: unknown): void {
     if (child.stdin instanceof Socket) watchInput(child, child.stdin, caller);
     for (const name of ['stdout', 'stderr'] as const)
       if (child[name] instanceof Socket) watchOutput(child, child[name], name, caller);
+    // A fault may also block the parent here, which gives the child a head start.
     stall(AFTER_SPAWN, caller);
   });
 }
 
-/** No more is read during a hold, so the pipe fills as for a slow reader. Node.js emits `close` only after the stream's end. */
+/**
+ * Reports each chunk of a child's output and its end, and delivers them in order once no fault holds (delays) them.
+ * Nothing more is read during a hold, so the pipe fills as it would for a slow reader. The child's `close` event waits
+ * too, since Node.js emits it only after the stream's end.
+ */
 function watchOutput(child: ChildProcess, socket: Socket, name: string, caller: Caller): void {
   const read = askingFor({ kind: 'pipe', name: `read ${name}` }, caller);
   const end = askingFor({ kind: 'pipe', name: `end ${name}` }, caller);
   const mustWait = newLane();
+  // The number of chunks, the end included, that wait for delivery.
   let late = 0;
   wrap(socket, 'push', (real, self, args) => {
     const isEnd = args[0] === null;
@@ -42,7 +48,7 @@ function watchOutput(child: ChildProcess, socket: Socket, name: string, caller: 
       late--;
       if (socket.destroyed) return;
       apply(real, self, args);
-      // As Node.js does, so that the end is emitted without a reader.
+      // Node.js also reads 0 bytes here, so that the stream emits `end` even if nobody reads from it.
       if (isEnd) socket.read(0);
     };
     if (!mustWait(isEnd ? end : read, resume)) return apply(real, self, args);
@@ -55,12 +61,15 @@ function watchOutput(child: ChildProcess, socket: Socket, name: string, caller: 
   });
 }
 
+/** Reports each write to a child's input and its end. The `sender` queues them in order while a fault holds one. */
 function watchInput(child: ChildProcess, socket: Socket, caller: Caller): void {
   const write = askingFor({ kind: 'pipe', name: 'write stdin' }, caller);
   const end = askingFor({ kind: 'pipe', name: 'end stdin' }, caller);
+  // The end is reported only while the child runs. After the child's exit it passes at once (`go`).
   const sender = newSender(socket, (later) =>
     child.exitCode === null && child.signalCode === null ? end(later) : ANSWERS.go,
   );
+  // The receipt postpones the write's callback until held bytes are really written.
   wrap(socket, 'write', (real, _self, args) => writeWithReceipt(socket, real, args, sender.outbox.receipt));
   wrap(socket, '_writeGeneric', (real, self, args) =>
     field(socket, '_handle') ? sender.write(real, args, write) : apply(real, self, args),

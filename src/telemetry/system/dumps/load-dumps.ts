@@ -1,6 +1,7 @@
 /**
- * Finds the dumps among some files and inside them, and keeps their lines out of the logs. A dump lists the threads,
- * goroutines or database sessions of a process at one moment.
+ * Finds the dumps in the input files, and keeps their lines out of the logs. A dump lists the threads, goroutines or
+ * database sessions of a process at one moment. It may be a file of its own or lie inside a log. The spans and metrics
+ * that an OpenTelemetry Collector printed into a log are kept out in the same way.
  */
 
 import { counted } from '#common/plural';
@@ -15,26 +16,29 @@ import { DumpSplitter } from './dump-splitter.ts';
 
 export interface LoadedDumps {
   readonly dumps: Dump[];
-  /** The other files. Those that hold a dump too, or spans or metrics that a Collector printed, have `dumpLines`. */
+  /**
+   * The files to read as logs. If a file also holds a dump or a Collector's output, `dumpLines` has the lines to skip.
+   */
   readonly logs: LogFile[];
   /** The files that hold nothing but dumps. */
   readonly aside: LogFile[];
   /** The number of lines of dumps. */
   lines: number;
   readonly warnings: string[];
-  /** What was not read completely, as clauses. */
+  /** What was not read completely, as clauses such as `2 files with dumps could not be read to the end`. */
   readonly gaps: string[];
 }
 
 /**
- * Every dump has one of these texts, on a line that passes its test. Searching bytes costs far less than reading lines,
- * and least for a text that is long or begins with a rare character.
+ * Every dump or Collector output contains one of these texts. If a text has a regular expression, the bytes around the
+ * text must match it too. Only files with such a marker are parsed, since searching bytes costs far less than reading
+ * lines. The search is fastest for a text that is long or begins with a rare character.
  */
 const MARKERS: readonly (readonly [text: string, around?: RegExp])[] = [
   ['java.lang.Thread.State: '],
   [' Id=', / Id=\d{1,19} (?:in )?(?:RUNNABLE|BLOCKED|WAITING|TIMED_WAITING)/],
   ['"threadDump"'],
-  // `Thread.dump_to_file` as text has no words of its own, but every virtual machine has this thread.
+  // The text form of `Thread.dump_to_file` has no fixed heading, but every Java process has this thread.
   ['$ReferenceHandler.run('],
   ['" virtual'],
   ['(most recent call first)'],
@@ -45,13 +49,14 @@ const MARKERS: readonly (readonly [text: string, around?: RegExp])[] = [
   ['Wait Event'],
   ['ResourceSpans #'],
   ['ResourceMetrics #'],
-  // The trace of a panic has only a running goroutine.
+  // A panic prints only the running goroutine and is no dump, so the state `running` does not count.
   ['goroutine ', /goroutine (?:profile: |\d{1,12} (?:gp=[\w =]{1,80})?\[(?!running))/],
 ];
+/** A marker's regular expression sees this many bytes before the marker, and `MARKER_BYTES` from its start. */
 const LEAD_BYTES = 32;
 const MARKER_BYTES = 128;
 
-/** @param skipped the paths of the files that are known to hold none */
+/** @param skipped the paths of the files that are known to hold no dump */
 export async function loadDumps(
   files: readonly LogFile[],
   context: RunContext,
@@ -61,6 +66,7 @@ export async function loadDumps(
   const { signal, deadlineMs = Infinity } = context;
   // The search gets a quarter of the remaining time, which leaves the rest for reading the logs.
   const options = { deadlineMs: (3 * performance.now() + deadlineMs) / 4, ...(signal && { signal }) };
+  // `cut` counts the files with dumps that were read only in part, and `late` the files reached after the deadline.
   let [cut, late] = [0, 0];
   for (const file of files) {
     const splitter = new DumpSplitter(file.name);
@@ -70,6 +76,7 @@ export async function loadDumps(
       batches.push(text, line);
     };
     const isLate = performance.now() > options.deadlineMs;
+    // A file with `state` holds the state of a cluster, and is not searched.
     const isSearched = !file.state && file.bytes > 0 && !isLate && !skipped.has(file.path);
     if (isLate) late++;
     const report = isSearched && (await mayHoldDump(file, options)) && (await readLines(file, push, options));
@@ -104,6 +111,7 @@ async function mayHoldDump(file: LogFile, options: Parameters<typeof readText>[2
   let isFound = false;
   let last = Buffer.alloc(0);
   const search = (chunk: Buffer): boolean => {
+    // The second search finds a marker that spans two chunks.
     isFound ||= hasMarker(chunk) || hasMarker(Buffer.concat([last, chunk.subarray(0, MARKER_BYTES)]));
     last = Buffer.from(chunk.subarray(-MARKER_BYTES));
     return !isFound;
