@@ -1,7 +1,11 @@
 /**
- * Looks for several wanted records in one pass over the logs and over saved state, such as `kubectl` output. A *row* is
- * a log record's index in the table. A *form* is the records that differ only in their *slots*, or variable parts, so
- * one miss can often rule out a whole form.
+ * Checks whether the current logs contain the lines that are stored in memories (notes on past investigations), so that
+ * the diagnosis can tell whether a past incident has recurred. Each such line is a *wanted record*: a test on a
+ * record's text, and words that any match must contain. All of them are looked for in one pass over the logs, and then
+ * in saved state, such as `kubectl` output.
+ *
+ * A *row* is a log record's index in the table. A *form* is the records that differ only in their *slots*, or variable
+ * parts, so one *miss* (a row that has the words but fails the test) can often rule out a whole form.
  */
 
 import { once } from '#common/once';
@@ -17,6 +21,7 @@ import { ByteSearch } from './byte-search.ts';
 const SCREENING_WORDS = 4;
 /** The search for a record is given up after this many rows that have its words and fail its test. */
 const MAX_MISSES = 5_000;
+/** Each part of a record's searched text is cut to this length, which bounds the cost of testing a huge record. */
 const MAX_TEXT_CHARS = 100_000;
 
 /** All that a row's record says, not masked: its line as written and as answers quote it, and its further lines. */
@@ -92,7 +97,13 @@ async function findRows(access: TableAccess, wanted: readonly WantedRecord[]): P
   return searches.map((search) => results.get(search) ?? (visited < table.rows ? 'unknown' : 'absent'));
 }
 
-/** Whether the records of a form differ only in words with a digit. */
+/**
+ * Whether the records of a form differ only in numbers and words with a digit, so that one miss rules out the form for
+ * a test that ignores such values. The slots show this only if they describe each record in full: the record is one
+ * line of fixed words and slots (`isScanned`), the form is not the catch-all for unrelated records beyond the limit on
+ * forms (`isOverflow`), and no further lines follow, such as a stack trace (`hasRest`). In addition, no slot may be a
+ * word without a digit (`word`), or a JSON member that is not a number.
+ */
 function hasFixedWords({ isScanned, isOverflow, hasRest, slots }: Form): boolean {
   return (
     isScanned &&

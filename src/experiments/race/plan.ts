@@ -25,8 +25,9 @@ interface RankedStop extends Stop {
 }
 
 /**
- * The usual timing of the operations, by which later runs tell that one is blocked. The first runs also connect and
- * load modules, so their silences do not count.
+ * The usual timing of the operations, by which later runs tell that an operation is blocked. A silence is the time
+ * between two events of an operation. Silences are measured only in the warm runs, because the first runs also connect
+ * and load modules, which would make the usual silence seem longer than it is.
  * @param warm the last run of each serial order
  */
 export function paceOf(all: readonly PairRun[], warm: readonly PairRun[]): Pace {
@@ -89,12 +90,15 @@ export function planOf(orders: readonly (readonly PairRun[])[], switches: number
   const byRank = (a: RankedStop[], b: RankedStop[]): number =>
     sum(a, 'rank') - sum(b, 'rank') || sum(a, 'after') - sum(b, 'after');
   const one = sides.flatMap(({ names, stops }) => stops.map((stop) => ({ names, stops: [stop] })));
+  // The number of pairs grows quadratically, so only the stops before an operation's own steps are paired.
   const [requests = [], others = []] = sides.map(({ stops }) =>
     stops.filter(({ rank }) => rank <= RANKS.request),
   );
   const two = (switches < 2 ? [] : sides).flatMap(({ names }, i) =>
     (i === 0 ? requests : others).flatMap((first) =>
       (i === 0 ? others : requests).flatMap((second) =>
+        // A second stop at 0 would hold the second operation before its first step, so the steps would run in serial
+        // order.
         second.after > 0 ? { names, stops: [first, second] } : [],
       ),
     ),
@@ -116,6 +120,13 @@ export function mayConflict({ event: a }: Step, { event: b }: Step): boolean {
   return isShared && (these.access === 'write' || those.access === 'write');
 }
 
+/**
+ * The stops of the operation `who`. Each of its steps gives up to three: within the write of a file, before the step,
+ * and before the step's reply. A stop's `after` is the number of steps before it, plus a fraction from `AMID` if the
+ * stop is within a step. A rival is a step of the other operation or of the background.
+ * @param solo the steps of a serial run before the second operation started, when `who` ran alone
+ * @param all the steps of all serial runs
+ */
 function ownStops(solo: readonly Step[], who: string | undefined, all: readonly Step[]): RankedStop[] {
   const steps = solo.filter((step) => step.who === who);
   const rivals = [
@@ -131,13 +142,21 @@ function ownStops(solo: readonly Step[], who: string | undefined, all: readonly 
     const isInProgram = event.actor.process !== THIS_PROCESS;
     if (isInProgram && event.kind.needsConflict && event.meaning.access === 'read' && !conflicts.has(step))
       return [];
+    // A synchronous step cannot be held, but the other operation can run in a gap before it, as at the `await` between
+    // a `readFileSync` and a `writeFileSync`. Synchronous steps share a `burst` if nothing can run between them, so a
+    // new burst after a synchronous reply marks a gap. The gap gets a stop only if the steps on both sides conflict
+    // with a rival.
     const isGap =
       before?.reply?.isUnsafe && before.burst !== step.burst && conflicts.has(before) && conflicts.has(step);
     const isAfterRead = before?.event.meaning.access === 'read' && event.meaning.access === 'write';
+    // A stop before the first step only swaps the serial order, so it ranks as low as a stop before a step without a
+    // conflict.
     const isHarmless = after === 0 || !conflicts.has(step);
     const rank = RANKS[isHarmless ? 'request' : isAfterRead ? 'afterRead' : 'beforeConflict'];
     const isRead = (rival: Step): boolean =>
       rival.event.meaning.access === 'read' && mayConflict(step, rival);
+    // `writeFile` empties a file and then fills it. A stop in between matters only if a rival reads the file. For the
+    // second step, that stop is at 1.25 (`after + AMID.file`), and the stop before the reply is at 1.5.
     const isTorn = event.doFirstHalf !== undefined && !event.isUnsafe && rivals.some(isRead);
     return [
       ...(isTorn ? [{ who, after: after + AMID.file, rank: RANKS.torn }] : []),
@@ -149,7 +168,10 @@ function ownStops(solo: readonly Step[], who: string | undefined, all: readonly 
   });
 }
 
-/** Only the steps that the background makes in every run of an order can be reached again. */
+/**
+ * The stops in the background, before the second operation starts. Only the first steps, on which all runs of the
+ * serial order agree apart from keys and ids, get a stop, since a later run may not reach the others.
+ */
 function backgroundStops(runs: readonly PairRun[]): RankedStop[] {
   const [steps = [], ...others] = runs.map(({ solo }) => solo.filter(({ who }) => who === undefined));
   const end = steps.findIndex(({ event }, i) =>
