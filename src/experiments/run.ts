@@ -100,8 +100,8 @@ export interface Run {
   readonly overflowed: ReadonlySet<EventKind>;
   /** Undefined if it passed. */
   readonly failure: Failure | undefined;
-  /** A test that its runner has reported as failed although the command passed, as behind `| tee`. */
-  readonly hidden?: Pick<Failure, 'line' | 'kind'> | undefined;
+  /** The failures that a runner has reported although the command passed, as behind `| tee`. */
+  readonly hidden?: readonly Pick<Failure, 'line' | 'kind'>[] | undefined;
   /** In the order of the runner's report. Empty if it passed. */
   readonly failedTests: readonly FailedTest[];
   readonly tally: Tally;

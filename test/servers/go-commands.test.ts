@@ -225,8 +225,11 @@ describe('a search', () => {
     expect(failures).toMatchObject([{ failure: 'TestSend: panic: send on closed channel' }]);
   });
 
-  it('gives no all-clear if a pipe hides the status of a failed test', () => {
-    const { provoke } = withGo(NEWEST, goModule({ 'a_test.go': LATE_SEND }));
+  it.each([
+    ['a failed test', ''],
+    ['one beside a test that always fails', 'func TestBroken(t *testing.T) { t.Fatal("always") }\n'],
+  ])('gives no all-clear if a pipe hides the status of %s', (_, other) => {
+    const { provoke } = withGo(NEWEST, goModule({ 'a_test.go': other + LATE_SEND }));
     const { status, verdict } = provoke(['--max-runs', '40'], 'sh', '-c', 'go test | cat');
     expect([status, verdict]).toEqual([3, expect.stringContaining('exited with 0 although a test failed')]);
   });

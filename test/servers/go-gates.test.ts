@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { writeOverlay } from '#experiments/preloads/go/overlay';
+import { FailureReader } from '#experiments/verdicts/failure';
 import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { goModule, gorootOf, RELEASES, withGo } from './support/go.ts';
 
@@ -144,6 +145,18 @@ describe.each(RELEASES)('Go %s', (release) => {
     expect(runs[0].failure.line.slice(0, line.length)).toBe(line);
   });
 
+  it('names a panic that follows another failed test', () => {
+    const cwd = goModule({
+      'a_test.go': `func TestA(t *testing.T) { t.Fatal("first") }
+        func TestB(t *testing.T) { go func() { panic("lost") }(); time.Sleep(time.Minute) }`,
+    });
+    const { failedTests } = new FailureReader(undefined).judge(
+      withGo(release, cwd).record([], [], 'go', 'test').stdout.split('\n'),
+      { exit_status: 1 },
+    );
+    expect(failedTests.map(({ line }) => line)).toContain('TestB: panic: lost');
+  });
+
   it('blames a panic on the test whose goroutine it is', () => {
     const cwd = goModule({
       'a_test.go': `func TestA(t *testing.T) { t.Parallel(); go func() { time.Sleep(100 * time.Millisecond); panic("lost") }() }
@@ -164,6 +177,24 @@ describe.each(RELEASES)('Go %s', (release) => {
     });
     withGo(release, cwd).record([{ on: 'goroutine start', ms: 1 }], [], 'go', 'test');
     expect(readFileSync(join(cwd, 'state'), 'utf8')).toBe(content);
+  });
+
+  it.each([
+    ['os.Root empties', 'root, _ := os.OpenRoot("."); root.Create("state")'],
+    ['os.Root moves', 'root, _ := os.OpenRoot("."); root.Rename("state", "moved")'],
+    [
+      'a child removes',
+      'child, _ := os.StartProcess("/bin/rm", []string{"rm", "state"}, &os.ProcAttr{}); child.Wait()',
+    ],
+  ])('puts back a file that %s before a hold that outlasts the test', (_, damage) => {
+    const cwd = goModule({
+      state: 'kept',
+      'a_test.go': `func TestA(t *testing.T) { var once sync.Once; damaged := make(chan int)
+        go func() { ${damage}; close(damaged); once.Do(func() { os.WriteFile("state", []byte("new"), 0o600) }) }()
+        <-damaged; time.Sleep(300 * time.Millisecond) }`,
+    });
+    withGo(release, cwd).record([{ on: 'Once.Do', ms: 60_000 }], [], 'go', 'test');
+    expect(readFileSync(join(cwd, 'state'), 'utf8')).toBe('kept');
   });
 
   it('takes no wait for a timer for a deadlock', () => {

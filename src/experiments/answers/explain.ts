@@ -243,7 +243,7 @@ function waitsBehind({ firing: { fault }, event, during }: Effect, other: Event)
 
 /** `; 2 messages overtook it`. Messages behind the held one on its connection cannot overtake, and are worded apart. */
 function describeCauses(effect: Effect): string {
-  const groups = Map.groupBy(causesOf(effect), (cause) =>
+  const groups = Map.groupBy(withoutPromptEnds(causesOf(effect)), (cause) =>
     isSameDirection(effect.event, cause) ? 'had been sent behind it' : 'overtook it',
   );
   return Array.from(groups, ([words, causes]) => {

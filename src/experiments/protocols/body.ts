@@ -12,6 +12,7 @@ import { sizeWords, wordsOf } from './words.ts';
 
 type Decompress = (bytes: Buffer, options: ZlibOptions) => Buffer;
 
+/** A body may grow to four times the kept bytes. Of one that grows more, only a prefix is decompressed. */
 const MAX_DECOMPRESSED_BYTES = 4 * MAX_MESSAGE_BYTES;
 const SIGNATURE_BYTES = 128;
 const brotli: Decompress = (bytes, options) =>
@@ -53,6 +54,7 @@ export function decompressStart(
 ): { plain: Buffer; isWhole: boolean } | undefined {
   const options = { finishFlush: constants.Z_SYNC_FLUSH, maxOutputLength: MAX_DECOMPRESSED_BYTES };
   let [tooShort, tooLong] = [0, bytes.length + 1];
+  // Each further try goes a quarter of the way from the prefix that gave nothing to the one that gave too much.
   for (let length = bytes.length; length > tooShort; length = tooShort + ((tooLong - tooShort + 2) >> 2)) {
     try {
       const [plain, isWhole] = [decompress(bytes.subarray(0, length), options), length === bytes.length];
@@ -80,6 +82,7 @@ function plainWords(bytes: Buffer): string {
   const words = withoutSecretParts(wordsOf(bytes));
   const end = endOfSecretKey(bytes, words);
   if (end === undefined || end >= words.length) return words;
+  // The word after the key may be its secret, so it is learned, to be masked wherever else it appears.
   learnPayload(words.slice(end).trimStart().split(' ', 1).join(), 'near');
   return `${words.slice(0, end)} ${REDACTED}`;
 }

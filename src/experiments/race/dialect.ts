@@ -1,5 +1,5 @@
 /**
- * The report of a race suggests options for its reader to paste. A dialect spells those options, either for the
+ * The report of a race suggests options for its reader to paste. A dialect formats those options, either for the
  * library (here) or for the command line (in `race-commands.ts`).
  */
 
@@ -12,7 +12,7 @@ export interface Dialect {
   schedule(text: string): string;
   ignore(paths: readonly string[]): string;
   allow(error: unknown): string;
-  /** Spells a `check` option. Undefined in a dialect without that option. @param json the state that is right */
+  /** Formats a `check` option. Undefined in a dialect without that option. @param json the state that is right */
   check?(json: string): string;
   readonly switches: string;
   /** Advice for operations whose steps cannot be made to wait, such as synchronous calls. */

@@ -364,8 +364,10 @@ export class History {
     const { faults, failure, commandMs } = run;
     const entry = entryOf(run, plan);
     const { fired } = entry;
-    if (run.hidden && fired.length === 0) this.#usuallyHidden.add(run.hidden.kind);
-    if (run.hidden && !this.#usuallyHidden.has(run.hidden.kind)) this.hiddenFailure ??= run.hidden.line;
+    for (const { kind, line } of run.hidden ?? []) {
+      if (fired.length === 0) this.#usuallyHidden.add(kind);
+      if (!this.#usuallyHidden.has(kind)) this.hiddenFailure ??= line;
+    }
     this.#spent.runs++;
     this.#spent.ms = Math.max(this.#spent.ms, run.endedMs);
     this.#noteUnseen(run.unseen);

@@ -46,6 +46,8 @@ export class Suite {
     // Timeouts come last, since they are the likeliest to need a long delay.
     for (const test of tests.toSorted((a, b) => Number(a.isTimeout) - Number(b.isTimeout))) {
       const { kind, isWanted } = test;
+      // A test is skipped if it fails in every run, if this failure is already known to need a long delay or is
+      // already proved, or if it lacks the text of `--fails-with`.
       if (history.brokenTests.some((broken) => isSameTest(test, broken))) continue;
       const known = findings.intoleranceOf(kind, ['hold']);
       if (known) known.count++;
@@ -84,7 +86,10 @@ export class Suite {
   }
 }
 
-/** The suspects of a failed test: the run's delays that fired in the test's file, or in an unknown file. */
+/**
+ * The suspects of a failed test: the run's delays that fired in the test's file, or in an unknown file. In Go,
+ * an event names the test itself, without the `/subtest` of its failure.
+ */
 function suspectsOf({ file, name }: FailedTest, run: Run): Fault[] {
   const files = new Map(run.events.map(({ number, test }) => [number, test?.name.split('::', 1)[0]]));
   return timedFaultsOf(run).filter((_, i) => {

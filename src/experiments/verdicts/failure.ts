@@ -33,8 +33,8 @@ export function isSameFailure(a: FailureRecord, b: FailureRecord): boolean {
   const named = a.named ?? b.named;
   return (
     withoutSigns(a.kind) === withoutSigns(b.kind) ||
-    // A fix may have moved the place of an assertion.
-    (a.line.includes('.go:') && kindOf(a.line) === kindOf(b.line)) ||
+    // An edit may have moved the line of an assertion.
+    withoutLineNumbers(a.line) === withoutLineNumbers(b.line) ||
     (named !== undefined && a.line.includes(named) && b.line.includes(named))
   );
 }
@@ -78,13 +78,13 @@ export class FailureReader {
     }
     const isSkipped = results.some(hasTests) && !results.some(hasRun);
     const vacuous = outcome.replayed ? 'replayed' : isSkipped ? 'skipped' : undefined;
-    const [hidden] = reportedFailures(results, output, stoppedAt, messages).filter(({ isTest }) => isTest);
+    const hidden = reportedFailures(results, output, stoppedAt, messages).map(readReported);
     return {
       failure: undefined,
       failedTests: [],
       tally,
       vacuous,
-      ...(hidden && { hidden: readReported(hidden) }),
+      ...(hidden.length > 0 && { hidden }),
     };
   }
 
@@ -170,6 +170,10 @@ function readReported({ name, message, isTest, hang }: ReportedFailure): Reading
     ...(isTest && { test: quoteLine(name) }),
     ...timeout,
   };
+}
+
+function withoutLineNumbers(line: string): string {
+  return line.replace(/(\.[a-z]{1,4}):\d{1,9}/g, '$1');
 }
 
 /** Makes `[ #, # ]` the same as `[]`: how many numbers an assertion prints depends on their values. */

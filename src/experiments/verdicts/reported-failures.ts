@@ -93,7 +93,13 @@ function withGoCrash(
 ): Placed[] {
   const isOfCrash = (failure: Placed): boolean => failure.line >= line && failure.line <= lastLine + 2;
   const isHang = tests.some(({ hang }) => hang);
-  const isNamed = failures.some((one) => one.line < line && one.details.includes(output[line] ?? ''));
+  // A panic may also follow the report of another test that has failed before.
+  const isNamed = failures.some(
+    (one) =>
+      one.line < line &&
+      one.details.includes(output[line] ?? '') &&
+      tests.some(({ name }) => name === one.name.split('/', 1)[0]),
+  );
   if (!isHang && (isNamed || distinct(tests.map(({ name }) => name)).length !== 1)) return failures;
   const named = firstOfEach(tests, ({ name }) => name).map(({ name, hang }) => ({
     line,

@@ -23,7 +23,7 @@ import { CONFIDENCE } from './problem.ts';
 
 export interface Suspect {
   /**
-   * The name as the input spells it. It may list several components, or name an object with the object's
+   * The name as the input has it. It may list several components, or name an object with the object's
    * user.
    */
   readonly component: string;

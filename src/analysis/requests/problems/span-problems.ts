@@ -1,6 +1,10 @@
 /**
  * Turns a survey of spans into request problems (`problem.ts`) and rows for the ranking of suspects, for
  * `diagnosis/facts/requests.ts`. A problem is counted at the operation in which the error arose or the time was spent.
+ *
+ * A lead (`leads.ts`) is a set of failed or slow requests that may be a problem. Its `tested` is the change over time
+ * in which it was found, and is absent if the requests were bad throughout. A problem's `apart` is the attribute that
+ * its bad requests share, such as one replica. A row that `isOfPeers` compares replicas with each other.
  */
 
 import { soleItem } from '#common/collections';
@@ -48,7 +52,7 @@ export function findSpanProblems(
   });
   const isReported = (row: Difference): boolean =>
     found.some(({ problem, tested }) => (row.problem ? tested === row.problem : isAbout(row, problem)));
-  // One trace has no rate of errors, and the rows of failed spans tell each of its errors.
+  // One trace has no rate of errors, and the answer lists its failed spans anyway.
   const isRate = ({ measure }: Difference): boolean => measure !== 'errors' || survey.entries.length > 1;
   const steady = new Map<RequestProblem, Measurement>();
   for (const { problem, tested } of found) {

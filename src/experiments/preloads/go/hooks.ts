@@ -16,7 +16,7 @@ export interface Hook {
   readonly code: string;
   /** Names for its results, if the code needs them. */
   readonly results?: string;
-  /** Set if only some releases have the file. */
+  /** Set if only some releases have the function. */
   readonly isOptional?: true;
 }
 
@@ -87,6 +87,23 @@ function destroying(operation: string, path: string, other = '""'): string {
   return `if dsdebugDestroy("${operation}", ${path}, ${other}) { defer runtime.DsdebugNote("destroyed", "", "") }`;
 }
 
+function opening(path: string): string {
+  const guard = `if $2&O_TRUNC != 0 { ${destroying('truncate', path)} } else if $2&(O_WRONLY|O_RDWR|O_CREATE) != 0 { dsdebugChange(${path}) }`;
+  return `${io('os.OpenFile', 'before', 'file', path)}; ${guard}`;
+}
+
+function removing(name: string, path: string): string {
+  return `${io(name, 'both', 'file', path)}; ${destroying('remove', path)}`;
+}
+
+function renaming(from: string, to: string): string {
+  return `${io('os.Rename', 'both', 'file', from)}; ${destroying('rename', from, to)}`;
+}
+
+function optional(hooks: readonly Hook[]): Hook[] {
+  return hooks.map((hook) => ({ ...hook, isOptional: true }));
+}
+
 function inFile(file: string, codes: Readonly<Record<string, string>>): Hook[] {
   return Object.entries(codes).map(([name, code]) => ({ file, name, code }));
 }
@@ -101,6 +118,8 @@ const OF_MAP = Object.fromEntries(
  * cancels takes no step of its own.
  */
 const CANCEL = `if $1 { ${step('cancel', 'both', '$r.done.Load()', 2)} }`;
+/** The methods of `os.Root` take a path from its folder. */
+const IN_ROOT = '$r.Name()+"/"+$1';
 const CLOCK = 'runtime.DsdebugClock()';
 
 export const HOOKS: readonly Hook[] = [
@@ -146,7 +165,7 @@ export const HOOKS: readonly Hook[] = [
     'Pool.Get': step('Pool.Get', 'before'),
   }),
   ...inFile('sync/map.go', OF_MAP),
-  ...inFile('sync/hashtriemap.go', OF_MAP).map((hook): Hook => ({ ...hook, isOptional: true })),
+  ...optional(inFile('sync/hashtriemap.go', OF_MAP)),
 
   ...inFile('context/context.go', {
     'cancelCtx.cancel': CANCEL,
@@ -210,12 +229,8 @@ export const HOOKS: readonly Hook[] = [
   }),
 
   ...inFile('os/file.go', {
-    OpenFile: onPath(
-      'os.OpenFile',
-      'before',
-      `if $2&O_TRUNC != 0 { ${destroying('truncate', '$1')} } else if $2&(O_WRONLY|O_RDWR|O_CREATE) != 0 { dsdebugChange($1) }`,
-    ),
-    Rename: onPath('os.Rename', 'both', destroying('rename', '$1', '$2')),
+    OpenFile: opening('$1'),
+    Rename: renaming('$1', '$2'),
     Mkdir: onPath('os.Mkdir', 'before', 'dsdebugChange($1)'),
     'File.Read': onFile('File.Read', 'before'),
     'File.ReadAt': onFile('File.ReadAt', 'before'),
@@ -228,17 +243,25 @@ export const HOOKS: readonly Hook[] = [
     'File.Truncate': `${onFile('File.Truncate', 'before')}; ${destroying('truncate', 'dsdebugNameOf($r)')}`,
   }),
   ...inFile('os/file_unix.go', {
-    Remove: onPath('os.Remove', 'both', destroying('remove', '$1')),
+    Remove: removing('os.Remove', '$1'),
     Truncate: onPath('os.Truncate', 'before', destroying('truncate', '$1')),
     Link: onPath('os.Link', 'before', 'dsdebugChange($2)'),
     Symlink: onPath('os.Symlink', 'before', 'dsdebugChange($2)'),
   }),
   ...inFile('os/path.go', {
-    RemoveAll: onPath('os.RemoveAll', 'both', destroying('remove', '$1')),
+    RemoveAll: removing('os.RemoveAll', '$1'),
   }),
   ...inFile('os/stat.go', { Stat: onPath('os.Stat', 'both'), Lstat: onPath('os.Lstat', 'both') }),
   ...inFile('os/dir.go', { ReadDir: onPath('os.ReadDir', 'both') }),
-  ...inFile('os/exec.go', { StartProcess: 'runtime.DsdebugNote("change", $1, "")' }),
+  ...inFile('os/exec.go', { StartProcess: 'dsdebugStart($2, $3)' }),
+  ...optional(
+    inFile('os/root.go', {
+      'Root.OpenFile': opening(IN_ROOT),
+      'Root.Remove': removing('os.Remove', IN_ROOT),
+      'Root.RemoveAll': removing('os.RemoveAll', IN_ROOT),
+      'Root.Rename': renaming(IN_ROOT, IN_ROOT.replace('$1', '$2')),
+    }),
+  ),
   {
     file: 'os/tempfile.go',
     name: 'MkdirTemp',

@@ -39,7 +39,8 @@ export function writeOverlay(goroot: string, gate: string, out: string): Overlay
     if (!isThere && hooks.every(({ isOptional }) => isOptional)) continue;
     const lines = isThere ? readFileSync(join(root, file), 'utf8').split('\n') : [];
     const prefix = file.startsWith('runtime/') ? '' : `${ALIAS}.`;
-    for (const hook of hooks) if (!insert(lines, hook, prefix)) missing.push(`${hook.name} in ${file}`);
+    for (const hook of hooks)
+      if (!insert(lines, hook, prefix) && !hook.isOptional) missing.push(`${hook.name} in ${file}`);
     const clause = lines.findIndex((line) => line.startsWith('package '));
     if (prefix) lines[clause] = `${lines[clause]?.split(' ', 2).join(' ')}; import ${ALIAS} "runtime"`;
     texts.set(file, lines.join('\n'));

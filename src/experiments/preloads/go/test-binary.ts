@@ -14,6 +14,7 @@ import { type Meaning, meaningOfChore } from '../../events/meaning.ts';
 import type { PlannedFault } from '../../faults/firing.ts';
 import { hasEnded } from '../../machine/process-state.ts';
 import type { FileGuard } from '../guard/file-guard.ts';
+import { stepOfProgram } from '../guard/file-steps.ts';
 import { guardProcess, type ProcessGuard } from '../guard/process-guard.ts';
 import type { PathNames } from '../paths.ts';
 import { GOROUTINE_START, STEPS, type Subject } from './hooks.ts';
@@ -87,7 +88,16 @@ export class TestBinary {
       this.#host.journal.arrive({ ...facts, decode: meaningOfChore }, timeMs);
     } else if (type === 'end') this.#hasEnded = true;
     else if (type === 'pid') this.#identify(Number(first), second);
-    else if (type === 'destroy') {
+    else if (type === 'destroy' && second === 'start') {
+      const [folder, words = ''] = others;
+      const { destroys = [] } = stepOfProgram({ argv: words.split('\x1f').slice(0, -1) }, () => folder) ?? {};
+      for (const path of destroys) {
+        this.#guard?.hear({ type: 'file', call: 0, operation: 'remove', paths: [path] });
+        this.#guard?.begin(0);
+        this.#guard?.end(0, '', undefined);
+      }
+      this.sign(first);
+    } else if (type === 'destroy') {
       const [call, paths] = [Number(first), others.filter(Boolean).map((path) => resolve(path))];
       this.#guard?.hear({ type: 'file', call, operation: second, paths });
       this.#guard?.begin(call);

@@ -53,7 +53,7 @@ export function stepOf(report: ReportOf<'file'>): FileStep | undefined {
  * @param folderOf gives the working folder of the parent process
  */
 export function stepOfProgram(
-  { argv }: ReportOf<'run'>,
+  { argv }: Pick<ReportOf<'run'>, 'argv'>,
   folderOf: () => string | undefined,
 ): FileStep | undefined {
   const [file = '', option, line = ''] = argv;

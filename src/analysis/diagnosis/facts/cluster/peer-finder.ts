@@ -1,6 +1,6 @@
 /**
  * Finds the peer of a log record: the other node that it is about, such as `db` in `connection to db:5432
- * refused`. Records spell a peer as a name, a host or an address, and these spellings are resolved to nodes.
+ * refused`. Records give a peer as a name, a host or an address, and these are resolved to nodes.
  * A phrase is a text pattern of the catalog, which may capture the peer.
  */
 

@@ -44,3 +44,15 @@ func dsdebugDestroy(operation, name, other string) bool {
 	runtime.DsdebugDestroy(operation, dsdebugAbsolute(name), dsdebugAbsolute(other))
 	return true
 }
+
+// A child such as rm may destroy files too. dsdebug reads its words, which the unit separator joins.
+func dsdebugStart(argv []string, attributes *ProcAttr) {
+	folder, words := ".", ""
+	if attributes != nil && attributes.Dir != "" {
+		folder = attributes.Dir
+	}
+	for _, word := range argv {
+		words += word + "\x1f"
+	}
+	runtime.DsdebugDestroy("start", dsdebugAbsolute(folder), words)
+}
